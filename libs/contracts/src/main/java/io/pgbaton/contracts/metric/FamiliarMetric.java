@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 public enum FamiliarMetric {
     PATRONI_POSTGRES_RUNNING("1 if PostgreSQL is running", node -> flag(node.isRunning())),
     PATRONI_PRIMARY("1 if the node is the primary", node -> flag(node.isPrimary())),
-    PATRONI_STANDBY_LEADER("always 0, because pgbaton has no standby clusters", node -> 0),
+    PATRONI_STANDBY_LEADER("always 0; the leader of a standby site counts as a replica", node -> 0),
     PATRONI_REPLICA("1 if the node is a standby", node -> flag(node.isStandby())),
     PATRONI_SYNC_STANDBY("1 if the node is a synchronous standby", node -> flag(node.confirmsCommits())),
     PATRONI_XLOG_LOCATION(

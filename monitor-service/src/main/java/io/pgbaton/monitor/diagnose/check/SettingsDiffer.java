@@ -22,9 +22,8 @@ public final class SettingsDiffer implements VitalsCheck {
                     "settings_differ",
                     Severity.WARNING,
                     "a setting that affects failover differs between a standby and the primary",
-                    "Set the same value on all nodes with `ALTER SYSTEM`. Then restart each server with"
-                            + " `pgbaton node service --action=restart`. To raise a value, restart the standbys first."
-                            + " To lower it, restart the primary first. See `docs/operations/restarting.md`.")
+                    "Set the value with `pgbaton cluster config set`, then run `pgbaton cluster restart --pending`."
+                            + " See `docs/operations/parameters.md`.")
             .withMinDuration(Duration.ofMinutes(10));
 
     @Override
