@@ -158,6 +158,7 @@ class LauncherTest {
         assertThat(start(Map.of(), oldGuard, "-f", "a.conf").out()).isEqualTo("new -f a.conf\n");
 
         Files.delete(link);
+        assertThat(start(Map.of(), oldGuard).out()).isEqualTo("old\n");
         Files.createSymbolicLink(link, directory.resolve("old"));
         assertThat(start(Map.of(), oldGuard).out()).isEqualTo("old\n");
     }
