@@ -119,8 +119,9 @@ public final class HostFleet implements AutoCloseable {
                 directory -> {
                     shape.extras()
                             .olderVersion()
-                            .ifPresent(older ->
-                                    Installation.find().withDistribution(older).linkFrom(directory.installed()));
+                            .ifPresent(older -> Installation.find()
+                                    .withCopyOf(older, directory)
+                                    .linkFrom(directory.installed()));
                     disks(shape, disks).accept(directory);
                     if (clocks) {
                         WallClock.prepare(directory.root());

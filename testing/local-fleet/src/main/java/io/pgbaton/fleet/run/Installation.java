@@ -102,6 +102,13 @@ public record Installation(Path javaHome, Path distribution, String fleetJars) {
         return new Installation(javaHome, other, fleetJars);
     }
 
+    /// Uses a copy of another distribution, because an upgrade may change the old version's guard.
+    public Installation withCopyOf(Path other, FleetDirectory folder) {
+        Path copied = TestDirectories.create(folder.programs().resolve("older"));
+        copy(other + "/.", copied);
+        return withDistribution(copied);
+    }
+
     /// Points `link` at this distribution atomically, as the upgrade procedure does.
     public void linkFrom(Path link) {
         if (Files.exists(Path.of(program("pgbaton-activate")))) {
