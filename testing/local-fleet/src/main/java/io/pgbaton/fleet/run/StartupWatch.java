@@ -133,8 +133,10 @@ final class StartupWatch {
             }
         });
         if (!accepted) {
-            throw new FleetException("The failover service did not accept "
-                    + wish.getClass().getSimpleName() + " for " + node.label() + ": " + lastError);
+            Path log = fleet.folder().agentLog(node);
+            throw new FleetException(
+                    "The failover service did not accept " + wish.getClass().getSimpleName() + " for " + node.label()
+                            + ": " + lastError + ". End of " + log + ":\n" + TestDirectories.lastLinesOf(log, 12));
         }
     }
 
