@@ -38,13 +38,20 @@ public final class LeaseExpiryWatch implements Runnable {
         }
     }
 
+    private static String describeRoute(long until, long now) {
+        if (until == LeaseClock.NEVER) {
+            return "was never available";
+        }
+        return until > now ? "expires in " + (until - now) + " ms" : "expired " + (now - until) + " ms ago";
+    }
+
     private void fence(LeaseClock lease, long now) {
         LOG.warn(
-                "Fencing this node: the lease of term {} expires in {} ms (the Kafka route expired {} ms ago, the peer route {} ms ago)",
+                "Fencing this node: the lease of term {} expires in {} ms (the Kafka route {}, the peer route {})",
                 lease.term(),
                 lease.until() - now,
-                now - lease.kafkaUntil(),
-                lease.peerUntil() == LeaseClock.NEVER ? 0 : now - lease.peerUntil());
+                describeRoute(lease.kafkaUntil(), now),
+                describeRoute(lease.peerUntil(), now));
         try {
             if (fencing.fence(Move.Fence.leaseExpired(lease, now)) instanceof MoveResult.Failed(String reason)) {
                 LOG.error("Failed to fence this node: {}", reason);
