@@ -110,7 +110,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         } catch (KafkaException e) {
             LOG.warn("Failed to read from Kafka, retrying: {}", KafkaErrors.describe(e));
         }
-        ownership = new OwnershipStatus(owned.live(), owned.all(), group.hasJoined(), log.hasReadHistory());
+        ownership = new OwnershipStatus(owned.live(), group.claimed(), group.hasJoined(), log.hasReadHistory());
         inbound.addAll(earlier.take(ownership.deciding(), owned.all()));
         return inbound;
     }

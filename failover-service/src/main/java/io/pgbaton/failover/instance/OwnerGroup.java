@@ -71,6 +71,13 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
         return Set.copyOf(retained);
     }
 
+    /// The assigned and the retained partitions, in order. No other instance is known to decide for them.
+    List<Integer> claimed() {
+        Set<Integer> all = new TreeSet<>(assigned);
+        all.addAll(retained);
+        return List.copyOf(all);
+    }
+
     /// This instance's member ID; empty before it has joined.
     String member() {
         return consumer.groupMetadata().memberId();
