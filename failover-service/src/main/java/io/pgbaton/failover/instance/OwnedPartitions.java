@@ -160,7 +160,10 @@ final class OwnedPartitions {
                 long start = offsets.starts().getOrDefault(heartbeats, end);
                 Optional<HeartbeatOffsets.Sample> sample =
                         sampled.oldest(partition, now).filter(one -> one.offset() >= start && one.offset() <= end);
-                reader.add(Map.of(heartbeats, start));
+                reader.takeOver(
+                        heartbeats,
+                        start,
+                        sample.map(HeartbeatOffsets.Sample::offset).orElse(end));
                 owned.computeIfPresent(
                         partition, (_, ownedPartition) -> ownedPartition.listening(heartbeats, end, sample));
             });

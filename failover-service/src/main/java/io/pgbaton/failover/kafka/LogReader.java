@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,7 +45,7 @@ public final class LogReader implements AutoCloseable {
     private static final List<Topic> OPTIONAL_TOPICS = List.of(Topic.REQUESTS, Topic.EVENTS);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final Predicate<ConsumerRecord<byte[], byte[]>> verifier;
+    private final TakeoverReads takeovers;
     private final FetchedRecords fetched = new FetchedRecords();
     private final FetchedRecords fetchedEvents = new FetchedRecords();
     private final OffsetLookup offsets;
@@ -61,7 +60,7 @@ public final class LogReader implements AutoCloseable {
     public LogReader(KafkaSettings settings, int partitions, TopicWatch topics) {
         Map<String, Object> config = settings.reader();
         // verifying a whole fetch of claims at once could take seconds
-        this.verifier = VerifyingInterceptor.detach(config);
+        this.takeovers = new TakeoverReads(VerifyingInterceptor.detach(config).orElse(null), this::rewind);
         this.consumer = new KafkaConsumer<>(config);
         try {
             this.offsets = new OffsetLookup(
@@ -146,7 +145,7 @@ public final class LogReader implements AutoCloseable {
             fetch(fetchedEvents.isEmpty() ? timeout : Duration.ZERO);
         }
         Consumer<ConsumerRecord<byte[], byte[]>> verifying = record -> {
-            if (verifier.test(record)) {
+            if (takeovers.accepts(record)) {
                 handler.accept(record);
             }
         };
@@ -161,7 +160,8 @@ public final class LogReader implements AutoCloseable {
             consumer.pause(of(Topic.EVENTS));
         }
         ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
-        records.partitions().forEach(log -> queueOf(log).add(log, records.records(log)));
+        records.partitions().forEach(log -> queueOf(log).add(log, takeovers.collect(log, records.records(log))));
+        takeovers.release(this::fetchPosition, fetched);
     }
 
     private FetchedRecords queueOf(TopicPartition log) {
@@ -184,10 +184,15 @@ public final class LogReader implements AutoCloseable {
         return OPTIONAL_TOPICS.stream().anyMatch(topic -> topic.topicName().equals(log.topic()) && !topics.has(topic));
     }
 
-    /// The next offset to read, or -1 while the consumer validates or resets it, as it does after a leader change.
+    /// The next offset to read. It is -1 during a compaction, and while the consumer validates or resets it, as it
+    /// does after a leader change.
     public long positionOf(TopicPartition log) {
+        return takeovers.isCollecting(log) ? -1 : queueOf(log).nextOffset(log).orElseGet(() -> fetchPosition(log));
+    }
+
+    private long fetchPosition(TopicPartition log) {
         try {
-            return queueOf(log).nextOffset(log).orElseGet(() -> consumer.position(log, Duration.ZERO));
+            return consumer.position(log, Duration.ZERO);
         } catch (TimeoutException _) {
             return -1;
         }
@@ -220,7 +225,19 @@ public final class LogReader implements AutoCloseable {
         starts.forEach(consumer::seek);
     }
 
+    /// Starts to read heartbeats at `start`. Superseded reports before offset `liveFrom` may be left out.
+    public void takeOver(TopicPartition heartbeats, long start, long liveFrom) {
+        add(Map.of(heartbeats, start));
+        takeovers.begin(heartbeats, start, liveFrom);
+    }
+
+    private void rewind(TopicPartition log, long offset) {
+        fetched.discard(log);
+        consumer.seek(log, offset);
+    }
+
     public void drop(TopicPartition log) {
+        takeovers.cancel(log);
         queueOf(log).discard(log);
         List<TopicPartition> all = new ArrayList<>(consumer.assignment());
         if (all.remove(log)) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerInterceptor;
@@ -35,15 +36,15 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
     private @Nullable RecordVerifier verifier;
     private @Nullable ClusterFilter filter;
 
-    /// Removes this interceptor from a consumer's `settings`, and returns the check that the caller must apply to
-    /// each record instead, in the order of its partition.
-    public static Predicate<ConsumerRecord<byte[], byte[]>> detach(Map<String, Object> settings) {
+    /// Removes this interceptor from a consumer's `settings`, and returns it if records are signed. The caller
+    /// must then pass each record to [#accepts], in the order of its partition.
+    public static Optional<VerifyingInterceptor> detach(Map<String, Object> settings) {
         if (settings.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG) == null) {
-            return _ -> true;
+            return Optional.empty();
         }
         VerifyingInterceptor interceptor = new VerifyingInterceptor();
         interceptor.configure(settings);
-        return record -> interceptor.accepts(Objects.requireNonNull(interceptor.verifier), record);
+        return Optional.of(interceptor);
     }
 
     @Override
@@ -54,13 +55,13 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
 
     @Override
     public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> polled) {
-        RecordVerifier recordVerifier = Objects.requireNonNull(verifier);
+
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> verified = new HashMap<>();
         for (TopicPartition partition : polled.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> found = polled.records(partition);
             List<ConsumerRecord<byte[], byte[]>> accepted = new ArrayList<>(found.size());
             for (ConsumerRecord<byte[], byte[]> record : found) {
-                if (accepts(recordVerifier, record)) {
+                if (accepts(record)) {
                     accepted.add(record);
                 }
             }
@@ -72,8 +73,9 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
     }
 
     /// Never throws, because the Kafka client would then deliver the whole batch unverified.
-    private boolean accepts(RecordVerifier recordVerifier, ConsumerRecord<byte[], byte[]> record) {
+    public boolean accepts(ConsumerRecord<byte[], byte[]> record) {
         try {
+            RecordVerifier recordVerifier = Objects.requireNonNull(verifier);
             Predicate<SignedRecord> check = record.timestampType() == TimestampType.LOG_APPEND_TIME
                     ? recordVerifier::accepts
                     : recordVerifier::acceptsWithCreateTime;
@@ -82,6 +84,11 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
             LOG.error("Failed to verify a record on {}; dropping it", record.topic(), e);
             return false;
         }
+    }
+
+    /// See [RecordVerifier#markSkippedAsSeen].
+    public void markSkippedAsSeen(TopicPartition log) {
+        Objects.requireNonNull(verifier).markSkippedAsSeen(log.topic(), log.partition());
     }
 
     private static SignedRecord signed(ConsumerRecord<byte[], byte[]> record) {

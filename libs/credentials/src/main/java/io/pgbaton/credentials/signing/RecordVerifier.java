@@ -78,6 +78,12 @@ public final class RecordVerifier {
         return accepts(record, useRecordTime ? record.appended() : now);
     }
 
+    /// From here on, rejects every record in the partition that is older than its sender's latest accepted one.
+    /// A consumer that has skipped records must call this, or a replay of one would not be detected.
+    public void markSkippedAsSeen(String topic, int partition) {
+        replays.markSkippedAsSeen(topic, partition);
+    }
+
     /// `at` is the time at which the signer must be valid.
     private boolean accepts(SignedRecord record, Instant at) {
         String cluster = record.key() == null ? "" : new String(record.key(), StandardCharsets.UTF_8);

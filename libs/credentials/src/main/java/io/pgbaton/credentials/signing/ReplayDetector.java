@@ -53,6 +53,13 @@ public final class ReplayDetector {
                 : Optional.of(SignatureViolation.Reason.REPLAYED);
     }
 
+    void markSkippedAsSeen(String topic, int partition) {
+        PartitionState state = partitions.get(new PartitionKey(topic, partition));
+        if (state != null) {
+            state.senders.values().forEach(window -> window.seen = ~0L);
+        }
+    }
+
     /// Whether Kafka appended a record soon enough after it was signed. Both times are Unix milliseconds.
     public static boolean isInTime(String topic, long signed, long appended) {
         return Math.abs(appended - signed) <= maxDelay(topic).toMillis();
