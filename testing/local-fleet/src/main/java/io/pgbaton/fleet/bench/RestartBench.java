@@ -75,11 +75,14 @@ final class RestartBench implements Runnable {
                     cluster,
                     teardown.register(
                             WriteClient.start(cluster, fleet.servers(), ROWS_PER_SECOND), WriteClient::close)));
+            // The first switchovers of a new fleet are the slowest, so compare with both sides.
+            writers.forEach((cluster, writer) -> switchOverForComparison(fleet, cluster, writer, "before"));
+            long begin = System.nanoTime();
             time(fleet, "cluster config set --name * shared_buffers=" + VALUE);
             time(fleet, "fleet restart --pending");
 
-            writers.forEach((cluster, writer) -> check(fleet, cluster, writer.log()));
-            writers.forEach((cluster, writer) -> switchOverForComparison(fleet, cluster, writer));
+            writers.forEach((cluster, writer) -> check(fleet, cluster, writer.log(), begin));
+            writers.forEach((cluster, writer) -> switchOverForComparison(fleet, cluster, writer, "after"));
             pooled.close();
             measurements.add(new Measurement(
                     "through PgBouncer: rows written", pooled.log().size(), "", ""));
@@ -99,7 +102,7 @@ final class RestartBench implements Runnable {
         measurements.add(new Measurement(command, (System.nanoTime() - begin) / 1e9, "s", ""));
     }
 
-    private void switchOverForComparison(Fleet fleet, ClusterPlan cluster, WriteClient writer) {
+    private void switchOverForComparison(Fleet fleet, ClusterPlan cluster, WriteClient writer, String when) {
         long begin = System.nanoTime();
         new FailoverApi(fleet.login()).switchOver(cluster.name(), TIMEOUT);
         int rows = writer.acknowledged();
@@ -110,7 +113,7 @@ final class RestartBench implements Runnable {
                                 writer.acknowledged() > rows && fleet.servers().isFullyStreaming(cluster)),
                 cluster.name() + " did not recover");
         measurements.add(new Measurement(
-                cluster.name() + ": write gap of a plain switchover",
+                cluster.name() + ": write gap of a plain switchover " + when,
                 (double) WriteGap.longest(writer.log(), begin, System.nanoTime())
                         .orElseThrow()
                         .millis(),
@@ -118,8 +121,9 @@ final class RestartBench implements Runnable {
                 ""));
     }
 
-    private void check(Fleet fleet, ClusterPlan cluster, List<AcknowledgedRow> log) {
+    private void check(Fleet fleet, ClusterPlan cluster, List<AcknowledgedRow> log, long sinceNanos) {
         List<Long> gaps = IntStream.range(1, log.size())
+                .filter(index -> log.get(index).atNanos() - sinceNanos > 0)
                 .mapToObj(index -> new WriteGap(log.get(index - 1), log.get(index)).millis())
                 .sorted(Comparator.reverseOrder())
                 .toList();
