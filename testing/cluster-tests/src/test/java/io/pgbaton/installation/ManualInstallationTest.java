@@ -20,7 +20,7 @@ class ManualInstallationTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)<!-- run on: ([\\w ]+) -->\n```\n(.*?)```");
 
     /// Installs PostgreSQL and Java, which the pages require.
-    private static final String PREREQUISITES = """
+    static final String PREREQUISITES = """
             apt install postgresql
             dpkg-deb -x pgbaton_*.deb unpacked
             mkdir -p /usr/lib/jvm

@@ -1,0 +1,97 @@
+package io.pgbaton.installation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.pgbaton.fleet.hosts.HostRequirements;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Runs `init` and `join` from the tarball, with an existing history database and a Kafka that has its own CA and
+/// requires a password.
+@Tag("long")
+class ExistingInfrastructureTest {
+
+    private static final String TARBALL = """
+            tar -xzf pgbaton-*.tar.gz -C /opt
+            /opt/pgbaton-*/bin/pgbaton-activate
+            ln -s /opt/pgbaton/bin/pgbaton /opt/pgbaton/bin/pgbaton-agent /usr/local/bin/
+            """;
+
+    private static final String KAFKA = """
+            openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=kafka -addext subjectAltName=DNS:control -keyout broker.pem -out /etc/kafka.crt
+            cat /etc/kafka.crt >>broker.pem
+            cat >broker.properties <<'END'
+            cluster.id=pgbatonExistingKafka0A
+            node.id=1
+            process.roles=broker,controller
+            listeners=SASL_SSL://control:9093,CONTROLLER://127.0.0.1:9094
+            listener.security.protocol.map=SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT
+            inter.broker.listener.name=SASL_SSL
+            controller.listener.names=CONTROLLER
+            controller.quorum.voters=1@127.0.0.1:9094
+            log.dirs=/root/kafka
+            offsets.topic.replication.factor=1
+            transaction.state.log.replication.factor=1
+            transaction.state.log.min.isr=1
+            ssl.keystore.type=PEM
+            ssl.keystore.location=/root/broker.pem
+            ssl.truststore.type=PEM
+            ssl.truststore.location=/etc/kafka.crt
+            sasl.enabled.mechanisms=PLAIN
+            sasl.mechanism.inter.broker.protocol=PLAIN
+            listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
+                username="broker" password="internal" user_broker="internal" user_dba="s3cret'$x#";
+            END
+            systemd-run /opt/pgbaton/bin/pgbaton-kafka -f /root/broker.properties
+            cat >client.properties <<'END'
+            security.protocol=SASL_SSL
+            sasl.mechanism=PLAIN
+            sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="dba" password="s3cret'$x#";
+            ssl.truststore.type=PEM
+            ssl.truststore.location=/etc/kafka.crt
+            END
+            """;
+
+    private static final String DATABASE = """
+            sudo -iu postgres psql -v ON_ERROR_STOP=1 <<'END'
+            CREATE ROLE dba LOGIN PASSWORD 's3cret${x}';
+            CREATE DATABASE history OWNER dba;
+            END
+            """;
+
+    private static final String INIT = """
+            PGBATON_HISTORY_PASSWORD='s3cret${x}' pgbaton init --host control.example.org \
+                --kafka control:9093 --kafka-config client.properties --history 'jdbc:postgresql://127.0.0.1/history?user=dba'
+            """;
+
+    @Test
+    void fleetUsesTheGivenKafkaAndDatabase() throws IOException {
+        String missing = HostRequirements.missing().orElse("");
+        assumeTrue(missing.isEmpty(), missing);
+        Map<String, String> addresses = Map.of("control", "10.0.0.5", "db1", "10.0.0.11");
+        try (DebianHosts hosts = new DebianHosts(addresses)) {
+            for (String host : addresses.keySet()) {
+                hosts.create(host);
+                hosts.run(host, ManualInstallationTest.PREREQUISITES + TARBALL);
+            }
+            hosts.run("control", KAFKA + DATABASE);
+            hosts.run("db1", "echo '" + hosts.run("control", "cat /etc/kafka.crt") + "' >/etc/kafka.crt");
+            hosts.run("db1", "pg_dropcluster --stop $(ls /etc/postgresql) main");
+
+            String output = hosts.run("control", INIT);
+            String join = output.lines()
+                    .filter(line -> line.contains("pgbaton-join."))
+                    .findFirst()
+                    .orElseThrow();
+            output += hosts.run("db1", join.replace("--cluster NAME", "--cluster orders"));
+
+            assertThat(output).doesNotContain("s3cret");
+            hosts.run("control", "test ! -e /var/lib/pgbaton-kafka -a ! -e /var/lib/pgbaton-history");
+            hosts.eventually("db1", "sudo -iu postgres psql -c 'CREATE TABLE t ()'");
+            hosts.eventually("control", "pgbaton cluster event --cluster orders | grep primary_register");
+        }
+    }
+}
