@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
@@ -51,20 +52,24 @@ class RejoinMethodTest {
         awaitRows(second, "4");
     }
 
-    /// The node's checkpointer is stopped, as if on a busy machine. `pg_rewind` would see a single timeline and do
-    /// nothing.
+    /// The node's checkpointer is stopped, as if on a busy machine. Before PostgreSQL 16, `pg_rewind` would see a
+    /// single timeline and do nothing.
     private static void rejoinAfterManualPromotionWithoutCheckpoint(
             TestCluster cluster, TestNode first, TestNode second) {
         Signal.STOP.sendTo(checkpointerOf(second));
         second.server.execute("SELECT pg_promote(wait => false)");
         awaitRejoins(cluster, 2, 2);
         ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();
-        assertThat(event.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
+        if (detectsPromotion(first)) {
+            assertThat(event.outcome().details()).contains("rewound: ");
+        } else {
+            assertThat(event.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
+        }
         first.server.execute("INSERT INTO t VALUES (3)");
         awaitRows(second, "5");
     }
 
-    /// `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
+    /// Before PostgreSQL 16, `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
     private static void rejoinWhenNewPrimaryHasNoCheckpoint(TestCluster cluster, TestNode first, TestNode second) {
         first.refuseStandbys();
         first.server.execute("INSERT INTO t VALUES (4)");
@@ -76,7 +81,11 @@ class RejoinMethodTest {
         long checkpointer = checkpointerOf(second);
         Signal.STOP.sendTo(checkpointer);
         cluster.promote(2, null);
-        await("the wait").atMost(TIMEOUT).until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
+        if (detectsPromotion(second)) {
+            awaitRejoins(cluster, 1, 1);
+        } else {
+            await("the wait").atMost(TIMEOUT).until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
+        }
         Signal.CONT.sendTo(checkpointer);
         awaitRejoins(cluster, 1, 1);
         assertThat(cluster.events(1, EventKind.NODE_REJOIN).getLast().outcome().details())
@@ -101,6 +110,11 @@ class RejoinMethodTest {
                 .atMost(TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> node.server.query("SELECT count(*) FROM t").equals(count));
+    }
+
+    private static boolean detectsPromotion(TestNode node) {
+        return PostgresVersion.ofNumber(Integer.parseInt(node.server.query("SHOW server_version_num")))
+                .has(PostgresVersion.Feature.REWIND_DETECTS_PROMOTION);
     }
 
     private static long checkpointerOf(TestNode node) {
