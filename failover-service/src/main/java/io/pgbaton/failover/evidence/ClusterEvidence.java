@@ -120,6 +120,11 @@ public record ClusterEvidence(
         return changed(node, evidence -> evidence.replaced(now));
     }
 
+    /// Discards the reports of `node`. Leases count as renewed, because its silence is then unknown.
+    public ClusterEvidence discarding(NodeId node, MonotonicTime now) {
+        return changed(node, _ -> NodeEvidence.none(node)).renewed(now);
+    }
+
     private ClusterEvidence read(MonotonicTime now) {
         return new ClusterEvidence(nodes, barrier, renewed, traffic.read(now), earlierPositions, storedViews);
     }

@@ -13,6 +13,7 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import io.pgbaton.failover.evidence.SecondAgent;
 import io.pgbaton.failover.evidence.StoredViews;
 
@@ -121,14 +122,33 @@ public record ClusterState(
         return known;
     }
 
+    /// Without a view, the first agent to report for a node is accepted. Discards its reports if `first` registers
+    /// another agent, whose lease it could otherwise appear to release (rules D2, O6).
+    private ClusterEvidence withoutUnregisteredAgents(ClusterView first, MonotonicTime now) {
+        ClusterEvidence known = evidence;
+        for (NodeEvidence node : evidence.nodes()) {
+            NodeDescribed described = node.description();
+            boolean unregistered = (described != null && !first.admits(node.node(), described.boot()))
+                    || node.heartbeat()
+                            .filter(last ->
+                                    !first.admits(node.node(), last.beat().boot()))
+                            .isPresent();
+            known = unregistered ? known.discarding(node.node(), now) : known;
+        }
+        return known;
+    }
+
     private ClusterState entered(Decision.ViewChanged change, MonotonicTime now) {
+        ClusterEvidence known = view.version() == 0
+                ? withoutUnregisteredAgents(change.view(), now)
+                : withReplacedAgents(change.view(), now);
         Phase next = change.view().phase();
         ServiceMemory carried = next.equals(view.phase()) ? memory : memory.phaseEntered(now);
         boolean opened = next instanceof Phase.Freezing && !(view.phase() instanceof Phase.Freezing);
         return new ClusterState(
                 change.view(),
                 leaseHistory.entered(view, change.view(), change.reason()),
-                withReplacedAgents(change.view(), now).with(StoredViews.NONE),
+                known.with(StoredViews.NONE),
                 opened ? carried.marked(Milestone.of(Milestone.Kind.FROZEN), now) : carried);
     }
 }
