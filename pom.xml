@@ -43,6 +43,8 @@
     <test.processes>1</test.processes>
     <!-- The JUnit tags to skip. The profiles quick-tests and long-tests select the other tiers. -->
     <test.skipped>long</test.skipped>
+    <!-- Interrupts a test or setup method that hangs, so that it fails with a stack trace. -->
+    <test.timeout>10m</test.timeout>
 
     <pgbaton.docs.write>false</pgbaton.docs.write>
     <!-- Allows `-am -Dtest=X`, where only the last module contains X. -->
@@ -349,6 +351,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <pgbaton.docs.write>${pgbaton.docs.write}</pgbaton.docs.write>
               <pgbaton.test.process>${surefire.forkNumber}</pgbaton.test.process>
               <pgbaton.repository>${maven.multiModuleProjectDirectory}</pgbaton.repository>
@@ -415,6 +418,7 @@
       <id>long-tests</id>
       <properties>
         <test.skipped />
+        <test.timeout>60m</test.timeout>
       </properties>
     </profile>
     <!-- Adds a software bill of materials to a release. -->
