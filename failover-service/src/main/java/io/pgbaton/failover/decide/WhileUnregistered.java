@@ -94,7 +94,7 @@ public final class WhileUnregistered {
         return view.members().stream()
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                 .map(ClusterView.Member::node)
-                .filter(node -> !stored.offers().containsKey(node))
+                .filter(node -> !stored.hasOffer(view, node))
                 .filter(node ->
                         !hasNoNewerView(view, node) || (view.isPrimary(node) && !view.equals(stored.recalled())))
                 .toList();

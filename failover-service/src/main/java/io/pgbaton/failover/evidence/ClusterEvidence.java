@@ -1,5 +1,6 @@
 package io.pgbaton.failover.evidence;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
@@ -28,8 +29,11 @@ public record ClusterEvidence(
         Barrier barrier,
         MonotonicTime renewed,
         ClusterTraffic traffic,
-        Map<NodeId, Heartbeat.Wal> earlierPositions,
+        Map<NodeId, EarlierPosition> earlierPositions,
         StoredViews storedViews) {
+
+    /// A WAL position and the agent that reported it.
+    public record EarlierPosition(String boot, Heartbeat.Wal wal) {}
 
     public ClusterEvidence {
         nodes = List.copyOf(nodes);
@@ -72,8 +76,8 @@ public record ClusterEvidence(
         if (wal == null) {
             return this;
         }
-        Map<NodeId, Heartbeat.Wal> more = new HashMap<>(earlierPositions);
-        more.put(heartbeat.node(), wal);
+        Map<NodeId, EarlierPosition> more = new HashMap<>(earlierPositions);
+        more.put(heartbeat.node(), new EarlierPosition(heartbeat.beat().boot(), wal));
         return new ClusterEvidence(nodes, barrier, renewed, traffic, more, storedViews);
     }
 
@@ -81,7 +85,7 @@ public record ClusterEvidence(
     public Optional<Heartbeat.Wal> lastWal(NodeId node) {
         return of(node).lastHeartbeat()
                 .map(LastHeartbeat::wal)
-                .or(() -> Optional.ofNullable(earlierPositions.get(node)));
+                .or(() -> Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::wal));
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).
@@ -123,6 +127,14 @@ public record ClusterEvidence(
     /// Discards the reports of `node`. Leases count as renewed, because its silence is then unknown.
     public ClusterEvidence discarding(NodeId node, MonotonicTime now) {
         return changed(node, _ -> NodeEvidence.none(node)).renewed(now);
+    }
+
+    /// Keeps only the earlier positions from agents that `view` registers.
+    public ClusterEvidence withPositionsAdmittedBy(ClusterView view) {
+        Map<NodeId, EarlierPosition> kept = new HashMap<>(earlierPositions);
+        kept.entrySet()
+                .removeIf(entry -> !view.admits(entry.getKey(), entry.getValue().boot()));
+        return new ClusterEvidence(nodes, barrier, renewed, traffic, kept, storedViews);
     }
 
     private ClusterEvidence read(MonotonicTime now) {

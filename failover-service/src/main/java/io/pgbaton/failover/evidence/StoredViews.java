@@ -19,13 +19,16 @@ public record StoredViews(
         Map<NodeId, Offer> offers, @Nullable ClusterView recalled) {
 
     public static final StoredViews NONE = new StoredViews(Map.of(), null);
+    private static final Comparator<ClusterView> OLDEST_FIRST =
+            Comparator.comparing(ClusterView::term).thenComparing(ClusterView::version);
 
     public StoredViews {
         offers = Collections.unmodifiableMap(new TreeMap<>(offers));
     }
 
-    /// `byLeaseHolder` is true when the view's primary offered it while it held its lease.
-    public record Offer(ClusterView view, boolean byLeaseHolder) {}
+    /// `boot` identifies the sender. `byLeaseHolder` is true when the view's primary offered it while it held its
+    /// lease.
+    public record Offer(ClusterView view, String boot, boolean byLeaseHolder) {}
 
     /// Ignores a view of another cluster, and one under which the sender is not its node's agent (rule D2).
     StoredViews with(ViewOffer offer) {
@@ -37,9 +40,19 @@ public record StoredViews(
                 || !view.admits(offer.node(), offer.boot())) {
             return this;
         }
+        Offer earlier = offers.get(offer.node());
+        if (earlier != null && OLDEST_FIRST.compare(view, earlier.view()) < 0) {
+            return this; // a replaced agent must not hide the offer of its successor
+        }
         Map<NodeId, Offer> more = new TreeMap<>(offers);
-        more.put(offer.node(), new Offer(view, offer.leaseHeld() && view.isPrimary(offer.node())));
+        more.put(offer.node(), new Offer(view, offer.boot(), offer.leaseHeld() && view.isPrimary(offer.node())));
         return new StoredViews(more, recalled);
+    }
+
+    /// Whether the agent that `view` registers for `node` has sent an offer.
+    public boolean hasOffer(ClusterView view, NodeId node) {
+        Offer offer = offers.get(node);
+        return offer != null && view.admits(node, offer.boot());
     }
 
     public StoredViews recalling(ClusterView view) {
@@ -48,6 +61,6 @@ public record StoredViews(
 
     public Optional<ClusterView> newest() {
         return Stream.concat(offers.values().stream().map(Offer::view), Stream.ofNullable(recalled))
-                .max(Comparator.comparing(ClusterView::term).thenComparing(ClusterView::version));
+                .max(OLDEST_FIRST);
     }
 }

@@ -3,12 +3,18 @@ package io.pgbaton.failover.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.state.ClusterState;
+import io.pgbaton.failover.decide.state.FailoverEvent;
+import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.nio.charset.StandardCharsets;
@@ -99,6 +105,68 @@ class ViewRestoreTest {
         IntStream.rangeClosed(1, 3).forEach(node -> offer(node, outdated, false));
         world.run(Duration.ofMinutes(1));
         assertThat(world.phase()).isInstanceOf(Phase.Unregistered.class);
+    }
+
+    /// Registers an installation for the node and returns the view that records it.
+    private ClusterView install(int node, String installation) {
+        world.get(node).installed(installation, 1, "host");
+        world.run(Duration.ofSeconds(15));
+        assertThat(world.view().member(new NodeId(node)).orElseThrow().profile().installation())
+                .isEqualTo(installation);
+        return world.view();
+    }
+
+    @Test
+    void offerOfReplacedAgentDoesNotAccountForItsNode() {
+        ClusterView outdated = install(3, "replaced");
+        install(3, "current");
+        world.get(3).silent = true;
+        world.get(1).crash();
+        ClusterView stored = loseLog();
+
+        offer(1, stored, false);
+        offer(2, stored, false);
+        world.get(3).installed("replaced", 2, "host");
+        offer(3, outdated, false);
+        world.run(Duration.ofMinutes(1));
+
+        assertThat(world.phase()).isInstanceOf(Phase.Unregistered.class);
+    }
+
+    @Test
+    void offerOfReplacedAgentDoesNotHideNewerView() {
+        ClusterView outdated = install(3, "replaced");
+        install(3, "current");
+        ClusterView stored = loseLog();
+
+        offer(1, outdated, false);
+        offer(2, outdated, false);
+        offer(3, stored, false);
+        world.get(3).installed("replaced", 2, "host").silent = true;
+        offer(3, outdated, false);
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(world.logged(Decision.ViewChanged.class).getFirst().view()).isEqualTo(stored);
+    }
+
+    @Test
+    void ignoresEarlierPositionOfSecondAgent() {
+        ClusterView stored = install(1, "current");
+        MonotonicTime now = new MonotonicTime(0);
+        Heartbeat ofSecondAgent = new ScriptedAgent(world.cluster, 1)
+                .installed("copy", 1, "other")
+                .beat();
+
+        ClusterState restored = ClusterState.unknown(world.cluster, now)
+                .after(new FailoverEvent.PositionRead(ofSecondAgent), now)
+                .after(new FailoverEvent.PositionRead(world.get(2).beat()), now)
+                .after(
+                        new FailoverEvent.DecisionRead(new Decision.ViewChanged(
+                                stored, stored.version() - 1, Reason.VIEW_RESTORED, "restored")),
+                        now);
+
+        assertThat(restored.evidence().lastWal(new NodeId(1))).isEmpty();
+        assertThat(restored.evidence().lastWal(new NodeId(2))).isPresent();
     }
 
     @Test

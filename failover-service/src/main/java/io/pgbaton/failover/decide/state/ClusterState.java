@@ -125,7 +125,7 @@ public record ClusterState(
     /// Without a view, the first agent to report for a node is accepted. Discards its reports if `first` registers
     /// another agent, whose lease it could otherwise appear to release (rules D2, O6).
     private ClusterEvidence withoutUnregisteredAgents(ClusterView first, MonotonicTime now) {
-        ClusterEvidence known = evidence;
+        ClusterEvidence known = evidence.withPositionsAdmittedBy(first);
         for (NodeEvidence node : evidence.nodes()) {
             NodeDescribed described = node.description();
             boolean unregistered = (described != null && !first.admits(node.node(), described.boot()))
