@@ -210,6 +210,20 @@ final class ControlPlaneDrills {
         primary.boot();
     }
 
+    /// Kafka comes back empty while a second agent with the primary's node ID reports every term as released.
+    void secondAgentDuringRestore() {
+        cluster.run(Duration.ofSeconds(3));
+        Term term = cluster.view().term();
+        DuplicateAgent duplicate = DuplicateAgent.fenced(cluster.scheduler(), cluster.kafka(), primary.node());
+        duplicate.sendHeartbeats(Long.MAX_VALUE);
+        correlated.loseKafkaData(chance.millis(500, 2_000), true);
+        expectNoInterruption(Duration.ofSeconds(30));
+        duplicate.stop();
+        if (cluster.view().term().isAbove(term)) {
+            throw new Violation("D2: a second agent caused an election after the view was restored");
+        }
+    }
+
     /// Power and Kafka's data are lost right after the standbys have joined.
     void newClusterLosesLog() {
         correlated.losePower(chance.millis(5_000, 10_000));

@@ -302,6 +302,7 @@ public enum Drill {
     STALE_VIEW_OFFERED((cluster, _) -> new ControlPlaneDrills(cluster).staleViewOffered()),
     SET_CHANGE_RESTORED((cluster, _) -> new ControlPlaneDrills(cluster).setChangeRestored()),
     NEW_CLUSTER_LOSES_LOG((cluster, _) -> new ControlPlaneDrills(cluster).newClusterLosesLog()),
+    SECOND_AGENT_DURING_RESTORE((cluster, _) -> new ControlPlaneDrills(cluster).secondAgentDuringRestore()),
     REGISTERED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).registeredWhileCutOff()),
     REMOVED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).removedWhileCutOff()),
     STANDBYS_RESTORED((cluster, _) -> new LifecycleDrills(cluster).standbysRestored()),

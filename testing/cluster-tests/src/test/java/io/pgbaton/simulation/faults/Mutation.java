@@ -51,6 +51,8 @@ public enum Mutation {
     NO_LAG_LIMIT,
     /// D2: any agent that uses a node's ID is trusted.
     ANY_AGENT,
+    /// D2, O6: the first agent that reports for a node is still trusted after the view is restored.
+    FIRST_AGENT_KEPT,
     /// D1: a record is accepted under any key and in any partition.
     ANY_PLACE,
     /// D3: a record is accepted with any signature or none.

@@ -164,7 +164,8 @@ public final class Mutations {
                 && inbound instanceof Inbound.ReportIn(int partition, FreezeAnswer answer)) {
             return new Inbound.ReportIn(partition, answer.withPrimaryPosition(null));
         }
-        if (has(Mutation.ANY_AGENT) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
+        boolean anyAgent = has(Mutation.ANY_AGENT) || (has(Mutation.FIRST_AGENT_KEPT) && view.version() == 0);
+        if (anyAgent && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, withoutInstallation(report));
         }
         return inbound instanceof Inbound.ReportIn(int partition, Report report)
