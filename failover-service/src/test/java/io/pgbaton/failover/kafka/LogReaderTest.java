@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.kafka.KafkaEndpoint;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,6 +106,42 @@ class LogReaderTest {
                         .get();
                 readUntil(reader, read, () -> read.size() == 2_001);
                 assertThat(read.indexOf(Topic.HEARTBEATS.topicName())).isLessThan(2_000);
+            }
+        }
+    }
+
+    @Test
+    void takeoverSkipsSupersededHeartbeats(@TempDir Path directory) throws ExecutionException, InterruptedException {
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
+            SignedFleet fleet =
+                    new SignedFleet(new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 1), directory);
+            KafkaSettings settings = fleet.service("s1", "require");
+            TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
+            try (Admin admin = Admin.create(settings.admin())) {
+                topics.keep(new TopicSetup(admin, settings).ensure(1));
+            }
+            Map<String, Object> agent =
+                    fleet.node(new ClusterId("orders"), new NodeId(1)).producer();
+            agent.putAll(Map.of("max.block.ms", 60_000, "delivery.timeout.ms", 60_000));
+            try (LogReader reader = new LogReader(settings, 1, topics);
+                    KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(agent)) {
+                reader.open(System.currentTimeMillis());
+                String heartbeat = "{\"type\":\"heartbeat\",\"cluster\":\"orders\",\"node\":1,\"server\":{\"wal\":{}}}";
+                for (int sent = 0; sent < 10; sent++) {
+                    producer.send(new ProducerRecord<>(
+                                    Topic.HEARTBEATS.topicName(),
+                                    "orders".getBytes(StandardCharsets.UTF_8),
+                                    heartbeat.getBytes(StandardCharsets.UTF_8)))
+                            .get();
+                }
+                List<String> read = new ArrayList<>();
+
+                reader.takeOver(HEARTBEATS.getFirst(), 0, 8);
+                readUntil(reader, read, () -> reader.positionOf(HEARTBEATS.getFirst()) == 10);
+
+                assertThat(read)
+                        .as("the last earlier heartbeat and two live ones")
+                        .hasSize(3);
             }
         }
     }

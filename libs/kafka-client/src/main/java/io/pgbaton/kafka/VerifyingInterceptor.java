@@ -55,7 +55,6 @@ public final class VerifyingInterceptor implements ConsumerInterceptor<byte[], b
 
     @Override
     public ConsumerRecords<byte[], byte[]> onConsume(ConsumerRecords<byte[], byte[]> polled) {
-
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> verified = new HashMap<>();
         for (TopicPartition partition : polled.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> found = polled.records(partition);
