@@ -59,6 +59,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     private final RecordDecoder decoder;
     private final Map<String, Topic> topics;
     private final Placement placement;
+    private final TakeoverOrder order = new TakeoverOrder();
     private final EarlierPositions earlier = new EarlierPositions();
     private volatile OwnershipStatus ownership = OwnershipStatus.NONE;
 
@@ -75,7 +76,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
             throw e;
         }
         this.sampled = new HeartbeatOffsets(parameters.settings(), parameters.lease());
-        this.owned = new OwnedPartitions(log, journal, meters, sampled);
+        this.owned = new OwnedPartitions(log, journal, meters, sampled, order);
         this.decoder = decoder;
         this.journal = journal;
         this.placement = new Placement(parameters.partitions());
@@ -136,7 +137,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         log.checkPartitions();
         // after a rejoin, this also reveals whether another instance has fenced the writers
         if (log.haveBrokersChanged() || (rejoining && group.retained().isEmpty())) {
-            journal.reconnect();
+            journal.reconnect(order::isOccupied);
         }
         if (group.hasJoined()) {
             List<Integer> live = owned.live();
@@ -166,6 +167,9 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     }
 
     private Optional<Inbound> asEvidence(ConsumerRecord<byte[], byte[]> record, Inbound read) {
+        if (read instanceof Inbound.DecisionIn || read instanceof Inbound.RequestIn) {
+            order.markOccupied(record.partition());
+        }
         if (!(read instanceof Inbound.ReportIn(int partition, var report))) {
             return Optional.of(read);
         }

@@ -41,6 +41,7 @@ final class OwnedPartitions {
     private final TransactionalJournal journal;
     private final Meters meters;
     private final HeartbeatOffsets sampled;
+    private final TakeoverOrder order;
     private final Map<Integer, OwnedPartition> owned = new TreeMap<>();
     private final Map<Integer, MonotonicTime> fencedAt = new HashMap<>();
     /// The offset lookup that a partition is waiting for. It is discarded when the ownership ends.
@@ -49,7 +50,13 @@ final class OwnedPartitions {
     private final Map<Integer, ReadLag> lags = new HashMap<>();
     private long count;
 
-    OwnedPartitions(LogReader reader, TransactionalJournal journal, Meters meters, HeartbeatOffsets sampled) {
+    OwnedPartitions(
+            LogReader reader,
+            TransactionalJournal journal,
+            Meters meters,
+            HeartbeatOffsets sampled,
+            TakeoverOrder order) {
+        this.order = order;
         this.sampled = sampled;
         this.reader = reader;
         this.journal = journal;
@@ -77,11 +84,13 @@ final class OwnedPartitions {
     /// Starts the takeover of newly assigned partitions and advances every takeover in progress.
     void advance(Set<Integer> assigned, MonotonicTime now) {
         endFenced(now);
-        for (int partition : assigned) {
-            if (!owned.containsKey(partition) && mayBegin(partition, now)) {
-                owned.put(partition, OwnedPartition.begin(++count, now));
-                journal.open(partition);
-            }
+        List<Integer> waiting = assigned.stream()
+                .filter(partition -> !owned.containsKey(partition) && mayBegin(partition, now))
+                .filter(partition -> order.isOccupied(partition) || !journal.isRecovering())
+                .toList();
+        for (int partition : order.next(waiting, owned, now)) {
+            owned.put(partition, OwnedPartition.begin(++count, now));
+            journal.open(partition);
         }
         fence();
         startReadingHeartbeats(now);

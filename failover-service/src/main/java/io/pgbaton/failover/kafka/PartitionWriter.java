@@ -46,8 +46,8 @@ final class PartitionWriter implements AutoCloseable {
     private volatile State state = State.OPENING;
     private volatile boolean released;
     private Producers.@Nullable Refreshable producer;
-    /// When the last transaction started; null before the first.
-    private @Nullable MonotonicTime lastUsed;
+    /// When the last transaction started; null if a warm-up is due.
+    private volatile @Nullable MonotonicTime lastUsed;
 
     private enum State {
         OPENING,
@@ -104,6 +104,10 @@ final class PartitionWriter implements AutoCloseable {
             producer = Producers.refreshable(settings.transactional(partition));
         }
         return producer.producer();
+    }
+
+    void requestWarmUp() {
+        lastUsed = null;
     }
 
     /// Runs an aborted transaction if the partition has been idle for `delay`. This opens the client and broker

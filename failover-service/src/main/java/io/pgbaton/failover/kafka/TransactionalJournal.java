@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,9 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
     private static final Duration WARM_UP_IDLE_TIME = Duration.ofMinutes(8);
     private static final Duration WARM_UP_CHECK_INTERVAL = Duration.ofSeconds(2);
 
+    /// The failovers after a zone loss normally finish within this time.
+    private static final Duration RECOVERY_TIME = Duration.ofSeconds(10);
+
     private final KafkaSettings settings;
     private final DeferredRecords backlog;
     private final Map<Integer, PartitionWriter> writers = new ConcurrentHashMap<>();
@@ -32,6 +36,7 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
     private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
     private final Thread warmUpThread =
             Thread.ofPlatform().daemon().name("pgbaton-rehearsal").unstarted(this::warmUpPeriodically);
+    private volatile long recoveredAtNanos = System.nanoTime();
 
     public TransactionalJournal(KafkaSettings settings, DeferredRecords backlog) {
         this.settings = settings;
@@ -107,14 +112,21 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
     /// after months without one. Brokers close connections that are idle for ten minutes.
     void warmUp() throws InterruptedException {
         for (PartitionWriter writer : List.copyOf(writers.values())) {
-            writer.warmUp(WARM_UP_IDLE_TIME, backoff());
+            if (!isRecovering()) {
+                writer.warmUp(WARM_UP_IDLE_TIME, backoff());
+            }
         }
     }
 
     /// Makes every writer find its partition leaders and its transaction coordinator again after a broker has left
     /// or returned. A failover that follows then does not wait for requests to that broker to time out.
-    public void reconnect() {
-        writers.values().stream()
+    /// Partitions that are not `urgent` reconnect one at a time, in a later periodic warm-up.
+    public void reconnect(IntPredicate urgent) {
+        recoveredAtNanos = System.nanoTime() + RECOVERY_TIME.toNanos();
+        writers.values().forEach(PartitionWriter::requestWarmUp);
+        writers.entrySet().stream()
+                .filter(each -> urgent.test(each.getKey()))
+                .map(Map.Entry::getValue)
                 .filter(PartitionWriter::isHealthy)
                 .forEach(writer -> threads.execute(() -> {
                     try {
@@ -123,6 +135,11 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
                         Thread.currentThread().interrupt();
                     }
                 }));
+    }
+
+    /// Whether [#reconnect] was called recently, so that connections that no cluster needs should wait.
+    public boolean isRecovering() {
+        return System.nanoTime() - recoveredAtNanos < 0;
     }
 
     private KafkaBackoff backoff() {

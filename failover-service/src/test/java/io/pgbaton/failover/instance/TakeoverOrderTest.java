@@ -1,0 +1,50 @@
+package io.pgbaton.failover.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.failover.evidence.MonotonicTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TakeoverOrderTest {
+
+    private static final MonotonicTime NOW = new MonotonicTime(0);
+    private static final OwnedPartition FENCING = OwnedPartition.begin(1, NOW);
+
+    private final TakeoverOrder order = new TakeoverOrder();
+
+    @Test
+    void emptyFleetTakesAllPartitionsAtOnce() {
+        assertThat(order.next(List.of(0, 1, 2), Map.of(), NOW)).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void occupiedPartitionsNeverWait() {
+        List.of(1, 2, 3).forEach(order::markOccupied);
+
+        assertThat(order.next(List.of(0, 1, 2), Map.of(3, FENCING, 4, FENCING), NOW))
+                .containsExactly(1, 2);
+    }
+
+    @Test
+    void emptyPartitionsFollowOneAtATime() {
+        order.markOccupied(3);
+
+        assertThat(order.next(List.of(0, 1), Map.of(3, FENCING.fenced(Map.of())), NOW))
+                .isEmpty();
+        assertThat(order.next(List.of(0, 1), Map.of(3, FENCING.live()), NOW)).containsExactly(0);
+        assertThat(order.next(List.of(1), Map.of(0, FENCING), NOW)).isEmpty();
+        assertThat(order.next(List.of(1), Map.of(0, FENCING.fenced(Map.of())), NOW))
+                .containsExactly(1);
+    }
+
+    @Test
+    void stuckTakeoverDoesNotBlockEmptyPartitions() {
+        order.markOccupied(3);
+
+        assertThat(order.next(List.of(0), Map.of(3, FENCING), NOW.plus(Duration.ofSeconds(5))))
+                .containsExactly(0);
+    }
+}
