@@ -4,27 +4,23 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// PgBouncer's admin console, accessed with `psql`.
 final class PgBouncerConsole {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /// A reset needs one session for the status and one for its commands.
-    private static final int SPARE_SESSIONS = 2;
-
-    private final Queue<PostgresPrograms.Started> spare = new ArrayDeque<>();
     private final String conninfo;
     private final PostgresPrograms programs;
+    private @Nullable PsqlSession session;
 
     PgBouncerConsole(Conninfo console, PostgresPrograms programs) {
         this.conninfo = console.without("password").with("connect_timeout", "2").format();
@@ -39,26 +35,40 @@ final class PgBouncerConsole {
         return databases.stream().map(name -> verb + " \"" + name + "\"").toList();
     }
 
-    /// Logs in ahead of a reset, because two logins take longer than all of its commands.
-    void openSpareSessions() {
-        while (spare.size() < SPARE_SESSIONS) {
-            spare.add(programs.start(psqlCommand()));
+    /// Logs in ahead of a reset, because a login takes longer than all of its commands.
+    void openSession() throws IOException {
+        if (session == null) {
+            session = new PsqlSession(programs.start(psqlCommand()));
         }
     }
 
-    void closeSpareSessions() {
-        while (!spare.isEmpty()) {
-            spare.remove().finish("", TIMEOUT, _ -> {});
+    void closeSession() {
+        if (session != null) {
+            session.close();
+            session = null;
         }
     }
 
     /// Runs all commands in one session, even if some of them fail, and returns the resulting status.
     PgBouncerStatus run(List<String> commands) throws IOException {
-        List<String> script = Stream.concat(commands.stream(), PgBouncerStatus.QUERIES.stream())
+        return run(commands, List.of());
+    }
+
+    /// As [#run(List)], but queries the status between the two lists of commands.
+    PgBouncerStatus run(List<String> before, List<String> after) throws IOException {
+        List<String> script = Stream.of(before, PgBouncerStatus.QUERIES, after)
+                .flatMap(List::stream)
                 .toList();
+        if (session != null) {
+            try {
+                return PgBouncerStatus.parse(session.run(script, TIMEOUT)).orElseThrow(IOException::new);
+            } catch (IOException _) {
+                // PgBouncer may have restarted. The commands can be repeated, and a new login reports the cause.
+                closeSession();
+            }
+        }
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        PostgresPrograms.Result result =
-                spare.isEmpty() ? psql(script, lines::add) : spare.remove().finish(input(script), TIMEOUT, lines::add);
+        PostgresPrograms.Result result = psql(script, lines::add);
         return PgBouncerStatus.parse(List.copyOf(lines))
                 .filter(_ -> result.succeeded())
                 .orElseThrow(() -> new IOException("cannot query the admin console: " + reason(result)));
@@ -95,12 +105,6 @@ final class PgBouncerConsole {
 
     private List<String> psqlCommand() {
         return List.of("psql", "-XAqw", "-F", PgBouncerStatus.SEPARATOR, "-d", conninfo);
-    }
-
-    private static String input(List<String> script) {
-        return script.stream()
-                .map(command -> command + (command.startsWith("\\") ? "\n" : ";\n"))
-                .collect(Collectors.joining());
     }
 
     /// After a connection failure, the last line is only a hint.

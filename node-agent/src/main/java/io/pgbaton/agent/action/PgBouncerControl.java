@@ -104,10 +104,14 @@ public final class PgBouncerControl implements Runnable {
         ClusterView view = decisions.log().view();
         PoolerPlan plan = PoolerPlan.of(view, new PoolerPlan.History(pausingFor, pausedMillis(), resumedFor));
         try {
+            if (PoolerPlan.isFailingOver(view)) {
+                console.openSession();
+            }
             switch (plan) {
                 case PoolerPlan.Unchanged _ -> {}
                 case PoolerPlan.PauseClients(RequestId request) -> pause(request);
                 case PoolerPlan.ResumeClients _ -> resume();
+                case PoolerPlan.PrepareRoute(NodeId candidate) -> prepare(view, candidate);
                 case PoolerPlan.RouteTo(NodeId primary) -> route(view, primary);
             }
         } catch (IOException e) {
@@ -115,10 +119,8 @@ public final class PgBouncerControl implements Runnable {
                 report(Optional.of(String.valueOf(e.getMessage())));
             }
         }
-        if (PoolerPlan.isFailingOver(view)) {
-            console.openSpareSessions();
-        } else {
-            console.closeSpareSessions();
+        if (!PoolerPlan.isFailingOver(view)) {
+            console.closeSession();
         }
         return plan instanceof PoolerPlan.PauseClients && pausedFor == null;
     }
@@ -154,13 +156,26 @@ public final class PgBouncerControl implements Runnable {
         }
     }
 
+    private static Optional<PgBouncerRouter.Target> target(ClusterView view, NodeId node) {
+        return view.member(node).flatMap(MemberAddress::of).map(address -> new PgBouncerRouter.Target(node, address));
+    }
+
+    private void prepare(ClusterView view, NodeId candidate) throws IOException {
+        Optional<PgBouncerRouter.Target> target = target(view, candidate);
+        if (target.isPresent() && !router.isApplied(target.get())) {
+            report(router.prepare(target.get()).problem());
+        }
+    }
+
     private void route(ClusterView view, NodeId primary) throws IOException {
-        Optional<PgBouncerRouter.Target> target = view.member(primary)
-                .flatMap(MemberAddress::of)
-                .map(address -> new PgBouncerRouter.Target(primary, address));
+        Optional<PgBouncerRouter.Target> target = target(view, primary);
         PoolerChange change = PoolerChange.of(primary, router.routed(), takePromotion(view), pausedFor != null);
         if (target.isEmpty() || (change != PoolerChange.RESTARTED && router.isApplied(target.get()))) {
+            boolean prepared = router.isResetIncomplete();
             resume();
+            if (prepared && target.isPresent() && !router.isResetIncomplete()) {
+                LOG.info("PgBouncer is routing clients to {}", view.nameOf(primary));
+            }
             return;
         }
         boolean pauseRunning = pause.isRunning();

@@ -44,6 +44,7 @@ final class PgBouncerRouter {
     private @Nullable NodeId routed;
     private @Nullable Target reloadedFor;
     private @Nullable Target applied;
+    private boolean preparing;
 
     /// A primary and the address of its server.
     record Target(NodeId node, Conninfo address) {}
@@ -72,7 +73,7 @@ final class PgBouncerRouter {
     }
 
     boolean isApplied(Target target) {
-        return target.equals(applied) && !isResetIncomplete();
+        return target.equals(applied);
     }
 
     boolean isResetIncomplete() {
@@ -82,6 +83,16 @@ final class PgBouncerRouter {
     /// Resumes the databases in `resume` and completes an interrupted reset, without changing the route.
     PgBouncerStatus resume(List<String> resume) throws IOException {
         return execute(List.of(), Map.of(), resume);
+    }
+
+    /// Points PgBouncer to a node that is not writable yet. The databases stay disabled until [#resume] or [#route].
+    Outcome prepare(Target target) throws IOException {
+        preparing = true;
+        try {
+            return route(target, PoolerChange.MOVED, List.of());
+        } finally {
+            preparing = false;
+        }
     }
 
     /// Points PgBouncer to `target`. The databases in `resume` are resumed even if that fails.
@@ -164,11 +175,18 @@ final class PgBouncerRouter {
         paused.addAll(resume);
         List<String> script = new ArrayList<>(commands("DISABLE", dead));
         script.addAll(reload);
-        script.addAll(commands("KILL", dead));
-        script.addAll(commands("RESUME", paused));
+        List<String> disconnect = new ArrayList<>(commands("KILL", dead));
+        disconnect.addAll(commands("RESUME", paused));
         if (!dead.isEmpty()) {
-            script.add(AWAIT_LOGINS);
+            disconnect.add(AWAIT_LOGINS);
         }
+        if (preparing) {
+            // After KILL, each query would wait behind the logins of all clients.
+            PgBouncerStatus reloaded = console.run(script, disconnect);
+            killed.clear();
+            return reloaded;
+        }
+        script.addAll(disconnect);
         script.addAll(commands("ENABLE", disabled));
         PgBouncerStatus status = console.run(script);
         killed.removeIf(name ->

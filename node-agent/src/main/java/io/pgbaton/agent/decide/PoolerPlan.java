@@ -20,6 +20,9 @@ public sealed interface PoolerPlan {
     /// Routes clients to `primary`.
     record RouteTo(NodeId primary) implements PoolerPlan {}
 
+    /// Resets the pools for `candidate` while it is being promoted, and refuses clients until then.
+    record PrepareRoute(NodeId candidate) implements PoolerPlan {}
+
     /// Ends a pause and keeps the route, because there is no primary to route clients to.
     record ResumeClients() implements PoolerPlan {}
 
@@ -48,6 +51,11 @@ public sealed interface PoolerPlan {
                 || (view.phase() instanceof Phase.Promoting promoting && promoting.switchover() == null);
     }
 
+    /// The former primary's lease has ended in that case, so no client can write through the old route.
+    private static boolean replacesFailedPrimary(ClusterView view, Phase.Promoting promoting) {
+        return promoting.switchover() == null && promoting.former() != null && !view.isPrimary(promoting.former());
+    }
+
     static PoolerPlan of(ClusterView view, History history) {
         Optional<NodeId> primary = view.primary();
         if (primary.isEmpty() || view.wasRemoved()) {
@@ -64,6 +72,9 @@ public sealed interface PoolerPlan {
                                 ? route
                                 : new PauseClients(switchover.request());
                     case Phase.Freezing freezing -> freezing.switchover() == null ? route : unchanged;
+                    case Phase.Promoting promoting
+                    when history.held() == null && replacesFailedPrimary(view, promoting) ->
+                        new PrepareRoute(primary.get());
                     case Phase.Promoting promoting -> promoting.switchover() == null ? new Unchanged() : unchanged;
                     case Phase.Steady _, Phase.Halted _ -> route;
                     case Phase.Unregistered _ -> new Unchanged();

@@ -2,7 +2,6 @@ package io.pgbaton.agent.postgres;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,35 +102,24 @@ public final class PostgresPrograms implements ServerStarter {
     /// Runs a program and passes each output line to `eachLine`. A carriage return also ends a line, for progress
     /// reports.
     public Result run(List<String> command, Duration timeout, Consumer<String> eachLine) {
-        return start(command).finish("", timeout, eachLine);
-    }
-
-    /// Starts a program that waits for its input. The caller must finish it.
-    public Started start(List<String> command) {
-        List<String> full = resolve(command);
-        ProcessBuilder builder = new ProcessBuilder(Niceness.atNormalPriority(full)).redirectErrorStream(true);
-        builder.environment().putAll(environment());
         try {
-            Process process = builder.start();
-            return (input, timeout, eachLine) -> finish(process, input, timeout, new Tail(eachLine));
+            Process process = start(command);
+            process.getOutputStream().close();
+            return finish(process, timeout, new Tail(eachLine));
         } catch (IOException e) {
-            return (_, _, _) -> new Result(-1, "cannot run " + full.getFirst() + ": " + e.getMessage());
+            return new Result(-1, "cannot run " + resolve(command).getFirst() + ": " + e.getMessage());
         }
     }
 
-    /// A running program.
-    public interface Started {
-
-        /// Sends a short `input`, and waits for the program to exit.
-        Result finish(String input, Duration timeout, Consumer<String> eachLine);
+    /// Starts a program whose output includes its errors. The caller must stop it.
+    public Process start(List<String> command) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(Niceness.atNormalPriority(resolve(command))).redirectErrorStream(true);
+        builder.environment().putAll(environment());
+        return builder.start();
     }
 
-    private static Result finish(Process process, String input, Duration timeout, Tail tail) {
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // The program has exited, and its output has the reason.
-        }
+    private static Result finish(Process process, Duration timeout, Tail tail) {
         try {
             Thread reader = Thread.ofVirtual().start(() -> tail.read(process.inputReader(StandardCharsets.UTF_8)));
             boolean exited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);

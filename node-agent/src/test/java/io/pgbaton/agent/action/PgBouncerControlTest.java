@@ -92,11 +92,11 @@ class PgBouncerControlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"running", "running with spare sessions", "restarted", "restarted after RELOAD"})
+    @ValueSource(strings = {"running", "running with an open session", "restarted", "restarted after RELOAD"})
     void replacesDeadConnectionsAfterFailover(String agent) throws Exception {
         List<Future<Integer>> stuck = fillPoolsAndFreezeFirst();
 
-        if (agent.endsWith("spare sessions")) {
+        if (agent.endsWith("open session")) {
             view(N1, new Phase.Freezing(new Term(2), Reason.PRIMARY_SILENT, false, null));
             control.reconcile();
         }
@@ -115,6 +115,63 @@ class PgBouncerControlTest {
         assertRoutedTo(SECOND);
         assertThat(Files.readString(pgBouncer.databases)).isEqualTo(TestPgBouncer.entries(SECOND));
         assertThat(Files.readString(pgBouncer.commandLines)).doesNotContain(TestPgBouncer.PASSWORD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"promoted", "agent restarted", "former primary chosen instead"})
+    void resetsPoolsDuringPromotionAndAdmitsClientsAfterIt(String outcome) throws Exception {
+        List<Future<Integer>> stuck = fillPoolsAndFreezeFirst();
+        view(N2, new Phase.Promoting(N1, Reason.PRIMARY_SILENT, null));
+        control.reconcile();
+        if (outcome.equals("agent restarted")) {
+            control = newControl();
+        }
+        control.reconcile();
+
+        assertDisconnected(stuck);
+        assertThat(canQuery(SESSION)).isFalse();
+        assertThat(canQuery(TRANSACTION)).isFalse();
+
+        boolean failed = outcome.endsWith("instead");
+        if (failed) {
+            view(N1, new Phase.Promoting(N2, Reason.PROMOTION_TIMED_OUT, null));
+            control.reconcile();
+        }
+        view(failed ? N1 : N2, new Phase.Steady());
+        control.reconcile();
+
+        assertRoutedTo(failed ? FIRST : SECOND);
+    }
+
+    @Test
+    void logsInOnceForWholeFailover() throws Exception {
+        int before = Files.readAllLines(pgBouncer.commandLines).size();
+        view(N1, new Phase.Freezing(new Term(4), Reason.PRIMARY_SILENT, false, null));
+        control.reconcile();
+        view(N2, new Phase.Promoting(N1, Reason.PRIMARY_SILENT, null));
+        control.reconcile();
+        view(N2, new Phase.Steady());
+        control.reconcile();
+
+        assertThat(Files.readAllLines(pgBouncer.commandLines)).hasSize(before + 1);
+        assertRoutedTo(SECOND);
+    }
+
+    @Test
+    void logsInAgainWhenSessionIsLostDuringPromotion() throws Exception {
+        view(N2, new Phase.Promoting(N1, Reason.PRIMARY_SILENT, null));
+        control.reconcile();
+        assertThat(ProcessHandle.current()
+                        .descendants()
+                        .filter(child -> child.info().command().orElse("").endsWith("/psql"))
+                        .filter(ProcessHandle::destroyForcibly)
+                        .count())
+                .isPositive();
+
+        view(N2, new Phase.Steady());
+        control.reconcile();
+
+        assertRoutedTo(SECOND);
     }
 
     /// PgBouncer rejects clients for `server_login_retry` (15 s) after a failed connection attempt.

@@ -61,6 +61,15 @@ class PoolerPlanTest {
     }
 
     @Test
+    void preparesRouteOnlyWhenFailedPrimaryIsReplaced() {
+        Phase failover = new Phase.Promoting(new NodeId(1), Reason.PRIMARY_SILENT, null);
+        assertThat(plan(failover, false, 0)).isEqualTo(new PoolerPlan.PrepareRoute(N2));
+        assertThat(plan(failover, true, 100)).as("paused clients keep waiting").isEqualTo(STAY);
+        assertThat(plan(new Phase.Promoting(N2, Reason.PRIMARY_CAME_BACK, null), false, 0))
+                .isEqualTo(STAY);
+    }
+
+    @Test
     void doesNotPauseDuringFailover() {
         assertThat(plan(new Phase.Promoting(N2, Reason.PRIMARY_SILENT, null), false, 0))
                 .isEqualTo(STAY);
