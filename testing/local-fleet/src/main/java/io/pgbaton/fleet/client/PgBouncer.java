@@ -167,16 +167,13 @@ public final class PgBouncer implements AutoCloseable {
     /// Returns TLS settings that use the node's certificate and verify the servers.
     private String tls() {
         CredentialsDirectory files = new CredentialsDirectory(fleet.folder().credentials(node));
-        return fleet.plan().secured()
-                ? """
+        return fleet.plan().secured() ? """
                 client_tls_sslmode = require
                 client_tls_key_file = %s
                 client_tls_cert_file = %s
-                client_tls_ca_file = %s
                 server_tls_sslmode = verify-full
                 server_tls_ca_file = %s
-                """.formatted(files.key(), files.certificate(), files.authorities(), files.authorities())
-                : "";
+                """.formatted(files.key(), files.certificate(), files.authorities()) : "";
     }
 
     private Path databases() {
