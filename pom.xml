@@ -41,6 +41,8 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <!-- Parallel test JVMs. Modules whose tests mostly wait for servers use two. -->
     <test.processes>1</test.processes>
+    <!-- Most test JVMs end before the optimizing compiler (level 4) pays for the CPU that it takes from servers. -->
+    <test.compiler.level>1</test.compiler.level>
     <!-- The JUnit tags to skip. The profiles quick-tests and long-tests select the other tiers. -->
     <test.skipped>long</test.skipped>
     <!-- Interrupts a test or setup method that hangs, so that it fails with a stack trace. -->
@@ -347,7 +349,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <excludedGroups>${test.skipped}</excludedGroups>
-            <argLine>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -418,6 +420,7 @@
       <id>long-tests</id>
       <properties>
         <test.skipped />
+        <test.compiler.level>4</test.compiler.level>
         <test.timeout>60m</test.timeout>
       </properties>
     </profile>

@@ -11,6 +11,11 @@
   <name>pgbaton cluster tests</name>
   <description>Architecture rules, the simulation and end-to-end tests with real fleets</description>
 
+  <properties>
+    <!-- The simulation is CPU-bound. -->
+    <test.compiler.level>4</test.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>
