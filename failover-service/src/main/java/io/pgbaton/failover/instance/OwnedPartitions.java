@@ -86,7 +86,7 @@ final class OwnedPartitions {
         endFenced(now);
         List<Integer> waiting = assigned.stream()
                 .filter(partition -> !owned.containsKey(partition) && mayBegin(partition, now))
-                .filter(partition -> order.isOccupied(partition) || !journal.isRecovering())
+                .filter(partition -> !journal.isRecovering() || !order.mayDefer(partition, now))
                 .toList();
         for (int partition : order.next(waiting, owned, now)) {
             owned.put(partition, OwnedPartition.begin(++count, now));

@@ -2,6 +2,7 @@ package io.pgbaton.failover.instance;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,10 @@ final class TakeoverOrder {
     /// A takeover that is stuck for this long does not delay the others.
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
+    private static final Duration MAX_DEFERRAL = Duration.ofSeconds(10);
+
     private final Set<Integer> occupied = new HashSet<>();
+    private final Map<Integer, MonotonicTime> deferredSince = new HashMap<>();
 
     /// Records that the partition has a decision or a request.
     void markOccupied(int partition) {
@@ -25,9 +29,18 @@ final class TakeoverOrder {
         return occupied.contains(partition);
     }
 
+    /// Whether an empty partition can wait for Kafka to recover. The wait is limited, because a broker may keep
+    /// failing. If all partitions are empty, Kafka may have lost its data, and restoring the views is urgent.
+    boolean mayDefer(int partition, MonotonicTime now) {
+        return !occupied.isEmpty()
+                && !isOccupied(partition)
+                && now.since(deferredSince.computeIfAbsent(partition, _ -> now)).compareTo(MAX_DEFERRAL) < 0;
+    }
+
     /// Returns those of `waiting` whose takeover may begin. Empty partitions come last and connect one at a time,
     /// unless the whole fleet is empty.
     List<Integer> next(List<Integer> waiting, Map<Integer, OwnedPartition> begun, MonotonicTime now) {
+        deferredSince.keySet().removeAll(begun.keySet());
         if (occupied.isEmpty() || waiting.isEmpty()) {
             return waiting;
         }

@@ -21,6 +21,20 @@ class TakeoverOrderTest {
     }
 
     @Test
+    void defersOnlyEmptyPartitionsAndOnlyForTenSeconds() {
+        assertThat(order.mayDefer(0, NOW)).as("Kafka may have lost its data").isFalse();
+        order.markOccupied(3);
+        MonotonicTime later = NOW.plus(Duration.ofSeconds(10));
+
+        assertThat(order.mayDefer(3, NOW)).isFalse();
+        assertThat(order.mayDefer(0, NOW)).isTrue();
+        assertThat(order.mayDefer(0, later)).isFalse();
+
+        assertThat(order.next(List.of(), Map.of(0, FENCING), later)).isEmpty();
+        assertThat(order.mayDefer(0, later)).as("in the next takeover").isTrue();
+    }
+
+    @Test
     void occupiedPartitionsNeverWait() {
         List.of(1, 2, 3).forEach(order::markOccupied);
 
