@@ -163,6 +163,13 @@ public final class StandbyMoves {
 
     public MoveResult follow(Move.Follow move, MoveScope scope) {
         try {
+            ClusterView view = cluster.decisions().log().view();
+            Observation observation = server.observer().last();
+            if (observation.streams()
+                    && upstreamOf(observation, view).equals(Optional.of(move.upstream()))
+                    && timelines.confirmsStream(view, move.upstream(), scope)) {
+                return attachment.adopt(view);
+            }
             Optional<TimelineComparison.Plan> plan =
                     timelines.plan(new TimelineComparison.Target(move.upstream(), true), scope);
             if (plan.isEmpty()) {

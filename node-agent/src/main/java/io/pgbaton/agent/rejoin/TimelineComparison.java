@@ -82,8 +82,7 @@ final class TimelineComparison {
     Optional<Plan> plan(Target target, MoveScope scope) throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
         NodeId source = view.primary().orElse(target.upstream());
-        var address = replicationSettings.forStreaming(replicationSettings.conninfoOf(view, source));
-        Optional<UpstreamQuery.Identity> identity = scope.call(() -> upstreams.identify(address));
+        Optional<UpstreamQuery.Identity> identity = identify(view, source, scope);
         if (identity.isEmpty()) {
             return Optional.empty();
         }
@@ -96,6 +95,26 @@ final class TimelineComparison {
                 new Positions(remote.current(), local),
                 result instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty(),
                 remote.divergence(local.timeline(), local.furthest())));
+    }
+
+    /// Whether the history of `primary` is consistent with this server streaming from it (rule C1). A timeline that the
+    /// lineage does not account for is no objection, because the stream may have just delivered it.
+    boolean confirmsStream(ClusterView view, NodeId primary, MoveScope scope) throws SQLException, IOException {
+        Optional<UpstreamQuery.Identity> identity = identify(view, primary, scope);
+        if (identity.isEmpty()) {
+            return false;
+        }
+        TimelineHistory remote = identity.get().history();
+        FreezeAnswer.Position local = position(view, primary, identity.get());
+        Lineage.Comparison relation = lineage.compare(view, server.directory().history(local.timeline()), remote, true);
+        return !(relation instanceof Lineage.Comparison.Different)
+                && remote.divergence(local.timeline(), local.furthest()).isEmpty();
+    }
+
+    private Optional<UpstreamQuery.Identity> identify(ClusterView view, NodeId source, MoveScope scope)
+            throws SQLException, IOException {
+        var address = replicationSettings.forStreaming(replicationSettings.conninfoOf(view, source));
+        return scope.call(() -> upstreams.identify(address));
     }
 
     private FreezeAnswer.Position position(ClusterView view, NodeId source, UpstreamQuery.Identity remote)

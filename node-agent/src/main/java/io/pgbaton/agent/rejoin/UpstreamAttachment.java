@@ -110,7 +110,10 @@ final class UpstreamAttachment {
             return MoveResult.failed("streaming did not start within " + timeout.toSeconds() + " s"
                     + (progressing ? ", although WAL replay is progressing" : ""));
         }
-        ClusterView view = cluster.decisions().log().view();
+        return adopt(cluster.decisions().log().view());
+    }
+
+    MoveResult adopt(ClusterView view) {
         cluster.durable().change(standing -> standing.adopt(view.term(), view.version()));
         cluster.heartbeats().publish();
         return MoveResult.DONE;

@@ -305,6 +305,16 @@ class ReconcilerTest {
     }
 
     @Test
+    void attachedStandbyComparesHistoryAfterRegistration() {
+        assertThat(Situations.atTerm(5).registered(6, 3).following(3, true, 0).next())
+                .isEqualTo(new Move.Follow(new NodeId(3)));
+        assertThat(Situations.atTerm(6).registered(6, 3).following(3, true, 0).next())
+                .isInstanceOf(Move.Adopt.class);
+        assertThat(Situations.atTerm(0).registered(1, 3).following(3, true, 0).next())
+                .isInstanceOf(Move.Adopt.class);
+    }
+
+    @Test
     void attachedStandbyAdoptsTerm() {
         Situations attached = Situations.atTerm(5).steady(6, 3).following(3, true, 0);
         assertThat(attached.next()).isEqualTo(new Move.Adopt(new Term(6), 1));

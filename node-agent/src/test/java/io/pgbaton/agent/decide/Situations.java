@@ -135,6 +135,17 @@ public record Situations(
         return new ClusterView(view.cluster(), view.version(), begun, view.phase(), view.members());
     }
 
+    /// A registration has made `primary` the only member (rule C1).
+    Situations registered(long term, int primary) {
+        ClusterView all = view(nextVersion(), term, primary, new Phase.Steady());
+        return withView(new ClusterView(
+                CLUSTER,
+                all.version(),
+                all.reign(),
+                all.phase(),
+                List.of(all.members().get(primary - 1))));
+    }
+
     Situations promoting(long term, int primary) {
         return withView(term, primary, new Phase.Promoting(null, Reason.FURTHEST_LSN, null));
     }

@@ -307,6 +307,7 @@ public enum Drill {
     REMOVED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).removedWhileCutOff()),
     STANDBYS_RESTORED((cluster, _) -> new LifecycleDrills(cluster).standbysRestored()),
     OLD_HISTORY_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldHistoryReturns()),
+    RESTORED_UNNOTICED((cluster, _) -> new LifecycleDrills(cluster).restoredUnnoticed()),
     OLD_VIEW_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldViewReturns()),
     DETACHED_DURING_SWITCHOVER((cluster, _) -> new LifecycleDrills(cluster).detachedDuringSwitchover()),
     LOST_DURING_RESTART((cluster, _) -> new LifecycleDrills(cluster).lostDuringRestart()),

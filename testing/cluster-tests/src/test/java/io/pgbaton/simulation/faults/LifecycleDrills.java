@@ -79,6 +79,24 @@ final class LifecycleDrills {
         primary.boot();
     }
 
+    /// The primary is restored and registered before the standbys' connections to its former server time out. Then
+    /// it is lost.
+    void restoredUnnoticed() {
+        cluster.submit(new Request.Pause("restore", null));
+        run(2_000, 3_000);
+        faults.cutFromPeers(primary);
+        directories.restore(primary);
+        cluster.runUntil(_ -> primary.server().isUp() && primary.server().isAtTarget(), LONG);
+        run(100, 600);
+        cluster.submit(new Request.ReregisterPrimary(primary.node(), null));
+        cluster.runUntil(each -> primary.server().isWritable() && each.view().phase() instanceof Phase.Steady, LONG);
+        cluster.submit(new Request.Resume());
+        run(1_000, 2_000);
+        primary.powerOff();
+        run(40_000, 45_000);
+        primary.boot();
+    }
+
     /// Kafka loses its data while the restored primary cannot reach it, and the standbys offer the view from before
     /// the registration (rule O6).
     void oldViewReturns() {

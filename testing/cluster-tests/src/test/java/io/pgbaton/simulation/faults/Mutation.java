@@ -95,6 +95,8 @@ public enum Mutation {
     RESTORE_VOTES,
     /// C1: a registration keeps the previous members electable.
     MEMBERS_KEPT,
+    /// C1: a standby that appears to stream adopts a new term without comparing its history with the primary's.
+    OLD_CONNECTION_TRUSTED,
     /// P3: the view does not record that a step has begun.
     STEP_NOT_STORED,
     /// P4: an evacuation moves the primary, but excludes no node.

@@ -1,10 +1,14 @@
 package io.pgbaton.simulation.faults;
 
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.MoveSituation;
+import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.OperationTask;
@@ -296,5 +300,16 @@ public final class Mutations {
                 heartbeat.beat(),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
                 heartbeat.server());
+    }
+
+    public Move nextMove(MoveSituation situation) {
+        Move move = Reconciler.next(situation);
+        MoveSituation.Upstream current = situation.server().upstream();
+        boolean trusted = has(Mutation.OLD_CONNECTION_TRUSTED)
+                && current.attached()
+                && move instanceof Move.Follow(NodeId upstream)
+                && upstream.equals(current.node());
+        ClusterView view = situation.log().view();
+        return trusted ? new Move.Adopt(view.term(), view.version()) : move;
     }
 }

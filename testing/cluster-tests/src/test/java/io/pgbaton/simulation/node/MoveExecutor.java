@@ -2,7 +2,6 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
-import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
@@ -121,7 +120,7 @@ final class MoveExecutor {
         if (agent.isCaughtUp() && !server.files().isRebuildIncomplete && server.hasPostmaster()) {
             server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
-        Move move = Reconciler.next(situation());
+        Move move = env.world().mutations().nextMove(situation());
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
             lineage.update();
