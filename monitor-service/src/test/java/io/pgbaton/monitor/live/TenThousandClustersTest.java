@@ -22,7 +22,7 @@ class TenThousandClustersTest {
 
     private static final int CLUSTERS = 10_000;
     private static final int PAGE = 100;
-    private static final Instant NOW = Instant.now();
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     private static final LiveFleet FLEET = new LiveFleet(FindingThresholds.DEFAULTS);
