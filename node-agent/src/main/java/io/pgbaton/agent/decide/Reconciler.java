@@ -6,7 +6,6 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
@@ -243,7 +242,7 @@ public final class Reconciler {
         if (state.wasFencedBefore(view.term())) {
             return new Move.Rejoin(upstream.get(), cloneAllowed());
         }
-        if (!upstream.get().equals(current.node()) || (current.attached() && mustCompareHistory(upstream.get()))) {
+        if (!upstream.get().equals(current.node()) || new RestoreRules(situation).distrustsStream(upstream.get())) {
             return new Move.Follow(upstream.get());
         }
         if (current.attached()) {
@@ -259,15 +258,6 @@ public final class Reconciler {
         return requested || current.detachedMillis() > DETACHED_TIMEOUT_MILLIS
                 ? new Move.Rejoin(upstream.get(), cloneAllowed())
                 : new Move.Stay("waiting to start streaming from " + view.nameOf(upstream.get()));
-    }
-
-    /// Whether adopting the term would make this node electable (rule M2). Its WAL receiver may still hold a dead
-    /// connection to a server that a restore has replaced (rule C1). The first term has no earlier history.
-    private boolean mustCompareHistory(NodeId upstream) {
-        return view.isPrimary(upstream)
-                && view.term().isAbove(state.term())
-                && view.term().isAbove(Term.NONE.next())
-                && view.member(log.self()).filter(ClusterView.Member::electable).isEmpty();
     }
 
     private Optional<Move> adoptIfBehind() {

@@ -1,5 +1,8 @@
 package io.pgbaton.agent.decide;
 
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
 /// Pure rules for a server in a deliberate point-in-time recovery (rule C1). It neither follows a primary, which would
@@ -31,5 +34,19 @@ record RestoreRules(MoveSituation situation) {
     private boolean isRegistered() {
         DecisionLog log = situation.log();
         return log.isSelfPrimary() && log.view().reign().held().isEmpty();
+    }
+
+    /// Whether a streaming standby must compare histories before a new term makes it electable (rule M2). Its WAL
+    /// receiver may hold a dead connection to a server that a restore has replaced. The first term has no earlier
+    /// history.
+    boolean distrustsStream(NodeId upstream) {
+        ClusterView view = situation.log().view();
+        return situation.server().upstream().attached()
+                && view.isPrimary(upstream)
+                && view.term().isAbove(situation.state().term())
+                && view.term().isAbove(Term.NONE.next())
+                && view.member(situation.log().self())
+                        .filter(ClusterView.Member::electable)
+                        .isEmpty();
     }
 }

@@ -17,8 +17,6 @@ import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.report.Events;
-import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
@@ -29,7 +27,6 @@ import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /// Makes this server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
@@ -188,7 +185,7 @@ public final class StandbyMoves {
             MoveResult attached = attachment.attach(plan.get(), scope);
             if (attached instanceof MoveResult.Done) {
                 attempts.succeeded();
-                emitFollowEvent(move.upstream(), previousTerm);
+                attachment.emitFollowEvent(move.upstream(), previousTerm);
             }
             return attached instanceof MoveResult.Failed
                     ? procedure.diagnoseFailedAttach(rejoin, plan.get(), attached, scope)
@@ -252,31 +249,6 @@ public final class StandbyMoves {
         } catch (SQLException | IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
-    }
-
-    /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
-    /// it had adopted until then.
-    private void emitFollowEvent(NodeId upstream, Term previousTerm) {
-        ClusterView view = cluster.decisions().log().view();
-        boolean failedOver = view.policy()
-                .failedOver()
-                .filter(last -> last.term().equals(view.term()))
-                .isPresent();
-        boolean wasMember = previousTerm.isAbove(Term.NONE) && view.term().isAbove(previousTerm);
-        EventKind kind = view.isPrimary(upstream) && failedOver && wasMember
-                ? EventKind.FAILOVER_FOLLOW
-                : EventKind.STANDBY_FOLLOW;
-        cluster.events()
-                .emit(kind, Events.Content.succeeded("Streaming from " + name(upstream), facts(view, upstream)));
-    }
-
-    private static Map<String, String> facts(ClusterView view, NodeId upstream) {
-        return view.member(upstream)
-                .map(member -> Map.of(
-                        "upstream", upstream.toString(),
-                        "upstream_name", member.profile().name(),
-                        "upstream_conninfo", member.profile().address().conninfo()))
-                .orElse(Map.of("upstream", upstream.toString()));
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {

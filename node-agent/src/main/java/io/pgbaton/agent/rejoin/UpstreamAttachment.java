@@ -20,9 +20,12 @@ import io.pgbaton.agent.postgres.wal.StartupProcess;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalAvailability;
 import io.pgbaton.agent.postgres.wal.WalFiles;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import java.io.IOException;
@@ -31,6 +34,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -253,5 +257,30 @@ final class UpstreamAttachment {
 
     private Conninfo conninfo(NodeId node) throws IOException {
         return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
+    }
+
+    /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
+    /// it had adopted until then.
+    void emitFollowEvent(NodeId upstream, Term previousTerm) {
+        ClusterView view = cluster.decisions().log().view();
+        boolean failedOver = view.policy()
+                .failedOver()
+                .filter(last -> last.term().equals(view.term()))
+                .isPresent();
+        boolean wasMember = previousTerm.isAbove(Term.NONE) && view.term().isAbove(previousTerm);
+        EventKind kind = view.isPrimary(upstream) && failedOver && wasMember
+                ? EventKind.FAILOVER_FOLLOW
+                : EventKind.STANDBY_FOLLOW;
+        cluster.events()
+                .emit(kind, Events.Content.succeeded("Streaming from " + view.nameOf(upstream), facts(view, upstream)));
+    }
+
+    private static Map<String, String> facts(ClusterView view, NodeId upstream) {
+        return view.member(upstream)
+                .map(member -> Map.of(
+                        "upstream", upstream.toString(),
+                        "upstream_name", member.profile().name(),
+                        "upstream_conninfo", member.profile().address().conninfo()))
+                .orElse(Map.of("upstream", upstream.toString()));
     }
 }
