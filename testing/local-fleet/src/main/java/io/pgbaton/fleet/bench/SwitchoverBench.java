@@ -136,9 +136,7 @@ final class SwitchoverBench implements Runnable {
             Fleet fleet, ClusterPlan cluster, String client, Supplier<List<AcknowledgedRow>> log) {
         List<Long> gaps = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
-            await(
-                    "a primary with every standby streaming",
-                    () -> fleet.servers().isFullyStreaming(cluster));
+            awaitStreaming(fleet, cluster);
             awaitRows(log);
             long begin = System.nanoTime();
             new FailoverApi(fleet.login()).switchOver(cluster.name(), TIMEOUT);
@@ -150,7 +148,13 @@ final class SwitchoverBench implements Runnable {
                     .println(client + ", switchover " + round + " of " + rounds + ": write gap of " + gap + " ms");
             gaps.add(gap);
         }
+        awaitStreaming(fleet, cluster);
         return gaps;
+    }
+
+    /// A switchover returns before the old primary has restarted as a standby.
+    private static void awaitStreaming(Fleet fleet, ClusterPlan cluster) {
+        await("a primary with every standby streaming", () -> fleet.servers().isFullyStreaming(cluster));
     }
 
     private static void awaitRows(Supplier<List<AcknowledgedRow>> log) {
