@@ -74,7 +74,7 @@ class EndToEndTest {
                 .filter(check -> !check.get("bound").asText().endsWith(" ms"))
                 .map(JsonNode::toString)
                 .toList();
-        assertThat(failed).isEmpty();
+        assertThat(failed).as("failed checks in %s", demo).isEmpty();
         assertThat(demo.get("rows").get("acknowledged").asLong()).isPositive();
         assertThat(demo.get("acts")).hasSize(3);
     }

@@ -99,15 +99,12 @@ public final class Demo {
 
     private InjectedFailures injectFailures(DemoFailures failures, int rounds, HistoryDatabase database) {
         List<FailureReport> reports = new ArrayList<>();
-        List<Long> killTimes = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
-            killTimes.add(System.nanoTime());
             reports.add(publish(round == 1 ? withHistory(database, failures) : failures.crashedServer()));
         }
-        killTimes.add(System.nanoTime());
         reports.add(publish(failures.lostHost()));
         reports.add(publish(failures.rejoin(failures.deadNode())));
-        return new InjectedFailures(reports, killTimes);
+        return new InjectedFailures(reports, failures.killTimes());
     }
 
     private FailureReport withHistory(HistoryDatabase database, DemoFailures failures) {

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Injects the failures of the demo.
@@ -23,6 +24,7 @@ public final class DemoFailures {
     private final ClusterPlan cluster;
     private final WriteClient writer;
     private final Clock clock;
+    private final List<Long> killTimes = new ArrayList<>();
 
     public DemoFailures(Fleet fleet, ClusterPlan cluster, WriteClient writer, Clock clock) {
         this.fleet = fleet;
@@ -43,6 +45,7 @@ public final class DemoFailures {
         awaitStandby(recorder, old);
         recorder.awaitHealthy();
         recorder.note(cluster.name(), successor.name() + " is primary, and all other nodes stream from it");
+        killTimes.add(LostRows.lastAcknowledgedBy(old.name(), writer.log()));
         return report("the postmaster of " + old.name() + " is killed", recorder, successor);
     }
 
@@ -62,6 +65,7 @@ public final class DemoFailures {
                                 snapshot.attached() == cluster.nodes().size() - 2)
                         .isPresent());
         recorder.note(cluster.name(), successor.name() + " is primary, and the remaining nodes stream from it");
+        killTimes.add(LostRows.lastAcknowledgedBy(old.name(), writer.log()));
         return report("the host of " + old.name() + " fails", recorder, successor);
     }
 
@@ -92,6 +96,11 @@ public final class DemoFailures {
                 .filter(node -> !fleet.host(node).isGuardRunning())
                 .findFirst()
                 .orElseThrow(() -> new FleetException("No host of " + cluster.name() + " is down"));
+    }
+
+    /// Returns when each killed primary acknowledged its last row, on the monotonic clock.
+    List<Long> killTimes() {
+        return List.copyOf(killTimes);
     }
 
     private FailureRecorder begin() {

@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.demo;
 
+import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.plan.ClusterPlan;
@@ -68,12 +69,19 @@ final class LostRows {
         return new DemoReport.LostRow(row.id(), row.node(), before);
     }
 
-    /// Returns the index of the first kill after `row` was acknowledged. Allows a margin, because the server may
-    /// acknowledge a row just after the kill starts.
-    private static int nextKillIndex(AcknowledgedRow row, List<Long> killTimes) {
-        long margin = Duration.ofMillis(500).toNanos();
+    /// Dates the kill of `node` from the client's log, because preparing and sending a signal can take seconds.
+    static long lastAcknowledgedBy(String node, List<AcknowledgedRow> log) {
+        return log.reversed().stream()
+                .filter(row -> row.node().equals(node))
+                .findFirst()
+                .orElseThrow(() -> new FleetException("The client wrote no rows on " + node))
+                .atNanos();
+    }
+
+    /// Returns the index of the kill that ended the primary which acknowledged `row`.
+    static int nextKillIndex(AcknowledgedRow row, List<Long> killTimes) {
         int index = 0;
-        while (index < killTimes.size() && row.atNanos() - killTimes.get(index) > margin) {
+        while (index < killTimes.size() && row.atNanos() - killTimes.get(index) > 0) {
             index++;
         }
         return index;
