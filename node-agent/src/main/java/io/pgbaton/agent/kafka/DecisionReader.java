@@ -156,8 +156,13 @@ public final class DecisionReader implements Runnable {
         long delivered = resumeAt;
         resumeAt = 0;
         Placement placement = placement(consumer);
-        if (placement == null) {
-            return;
+        while (placement == null) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            // Keep the connection: a fleet's TLS handshakes would overload brokers that are creating the topics.
+            delivered = 0;
+            placement = placement(consumer);
         }
         TopicPartition partition = new TopicPartition(Topic.DECISIONS.topicName(), placement.partitionOf(key));
         consumer.assign(List.of(partition));

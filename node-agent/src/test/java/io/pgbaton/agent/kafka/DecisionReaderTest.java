@@ -24,6 +24,7 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaSecurity;
 import io.pgbaton.kafka.RecordSigning;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,6 +34,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.management.MBeanServerDelegate;
+import javax.management.MBeanServerNotification;
+import javax.management.NotificationListener;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -53,6 +58,8 @@ class DecisionReaderTest {
     private final List<Long> terms = new CopyOnWriteArrayList<>();
 
     private final class Recorder implements DecisionReader.Listener {
+        volatile boolean caughtUp;
+
         @Override
         public void read(Decision decision) {
             terms.add(decision.term().value());
@@ -72,7 +79,9 @@ class DecisionReaderTest {
         public void batchEnded() {}
 
         @Override
-        public void caughtUp() {}
+        public void caughtUp() {
+            caughtUp = true;
+        }
 
         @Override
         public boolean lacksView() {
@@ -136,5 +145,44 @@ class DecisionReaderTest {
         }
 
         assertThat(terms).containsExactly(1L, 3L);
+    }
+
+    @Test
+    void keepsItsConsumerWhileTheTopicIsMissing() throws Exception {
+        // each Kafka client registers one app-info MBean
+        AtomicInteger consumers = new AtomicInteger();
+        NotificationListener counter = (event, _) -> {
+            if (event instanceof MBeanServerNotification change
+                    && change.getType().equals(MBeanServerNotification.REGISTRATION_NOTIFICATION)
+                    && change.getMBeanName().getCanonicalName().equals("kafka.consumer:id=waiting,type=app-info")) {
+                consumers.incrementAndGet();
+            }
+        };
+        var beans = ManagementFactory.getPlatformMBeanServer();
+        beans.addNotificationListener(MBeanServerDelegate.DELEGATE_NAME, counter, null, null);
+        try (KafkaBroker empty = KafkaBroker.startIn(directory.resolve("kafka"))) {
+            Recorder recorder = new Recorder();
+            Thread reader = Thread.ofPlatform()
+                    .start(new DecisionReader(
+                            KafkaEndpoint.plain(empty.bootstrapServers()),
+                            OWN,
+                            "waiting",
+                            recorder,
+                            Clock.systemUTC()));
+            try {
+                await().atMost(Duration.ofMinutes(1)).until(() -> {
+                    int before = consumers.get();
+                    Thread.sleep(3_000);
+                    return before > 0 && consumers.get() == before;
+                });
+                KafkaTopics.createAll(empty, 1);
+                await().atMost(Duration.ofMinutes(1)).until(() -> recorder.caughtUp);
+            } finally {
+                reader.interrupt();
+                reader.join();
+            }
+        } finally {
+            beans.removeNotificationListener(MBeanServerDelegate.DELEGATE_NAME, counter);
+        }
     }
 }
