@@ -16,6 +16,7 @@ final class TakeoverOrder {
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
     private static final Duration MAX_DEFERRAL = Duration.ofSeconds(10);
+    private static final int EMPTY_FLEET_CONCURRENCY = 4;
 
     private final Set<Integer> occupied = new HashSet<>();
     private final Map<Integer, MonotonicTime> deferredSince = new HashMap<>();
@@ -37,16 +38,28 @@ final class TakeoverOrder {
                 && now.since(deferredSince.computeIfAbsent(partition, _ -> now)).compareTo(MAX_DEFERRAL) < 0;
     }
 
-    /// Returns those of `waiting` whose takeover may begin. Empty partitions come last and connect one at a time,
-    /// unless the whole fleet is empty.
+    /// Returns those of `waiting` whose takeover may begin. Empty partitions come last.
     List<Integer> next(List<Integer> waiting, Map<Integer, OwnedPartition> begun, MonotonicTime now) {
         deferredSince.keySet().removeAll(begun.keySet());
-        if (occupied.isEmpty() || waiting.isEmpty()) {
+        if (waiting.isEmpty()) {
             return waiting;
         }
         List<Integer> urgent = waiting.stream().filter(this::isOccupied).toList();
-        boolean busy = begun.entrySet().stream().anyMatch(each -> delaysOthers(each.getKey(), each.getValue(), now));
-        return busy || !urgent.isEmpty() ? urgent : List.of(waiting.getFirst());
+        if (!urgent.isEmpty()) {
+            return urgent;
+        }
+        long busy = begun.entrySet().stream()
+                .filter(each -> delaysOthers(each.getKey(), each.getValue(), now))
+                .count();
+        return waiting.stream()
+                .limit(Math.max(0, emptyPartitionLimit(begun) - busy))
+                .toList();
+    }
+
+    /// A new Kafka cluster creates its transaction log for the first writer. Further writers would only retry.
+    private int emptyPartitionLimit(Map<Integer, OwnedPartition> begun) {
+        boolean hasWriter = begun.values().stream().anyMatch(each -> !each.isAt(OwnedPartition.Step.FENCING));
+        return occupied.isEmpty() && hasWriter ? EMPTY_FLEET_CONCURRENCY : 1;
     }
 
     private boolean delaysOthers(int partition, OwnedPartition takeover, MonotonicTime now) {

@@ -16,8 +16,17 @@ class TakeoverOrderTest {
     private final TakeoverOrder order = new TakeoverOrder();
 
     @Test
-    void emptyFleetTakesAllPartitionsAtOnce() {
-        assertThat(order.next(List.of(0, 1, 2), Map.of(), NOW)).containsExactly(0, 1, 2);
+    void emptyFleetWaitsForItsFirstWriter() {
+        assertThat(order.next(List.of(0, 1, 2), Map.of(), NOW)).containsExactly(0);
+        assertThat(order.next(List.of(1, 2), Map.of(0, FENCING), NOW)).isEmpty();
+        assertThat(order.next(List.of(1, 2), Map.of(0, FENCING), NOW.plus(Duration.ofSeconds(5))))
+                .containsExactly(1);
+    }
+
+    @Test
+    void emptyFleetThenConnectsFourWritersAtATime() {
+        assertThat(order.next(List.of(2, 3, 4, 5), Map.of(0, FENCING.fenced(Map.of()), 1, FENCING), NOW))
+                .containsExactly(2, 3, 4);
     }
 
     @Test
