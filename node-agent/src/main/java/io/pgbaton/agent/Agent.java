@@ -191,7 +191,7 @@ final class Agent implements AutoCloseable {
         threads.startWorker("grants", grants);
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
         threads.startObserver("speaker", activeAgent);
-        threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, grants, peers));
+        threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, decisions, grants, peers));
         started = true;
     }
 

@@ -15,6 +15,7 @@ import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.Reason;
@@ -36,6 +37,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.text.Traceparent;
 import io.pgbaton.kafka.RecordSigning;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,8 +252,10 @@ public final class FailoverWarmUp {
     }
 
     /// Warms up all code that only an election uses, once the agent has started.
-    static void afterStartup(AgentConfig config, GrantClient grants, PeerHttp peers) {
+    static void afterStartup(AgentConfig config, DecisionLogState decisions, GrantClient grants, PeerHttp peers) {
         Pause.millis(2_000);
+        // On a busy host, the startup takes longer and needs the CPU.
+        Pause.until(decisions::isCaughtUp, Duration.ofSeconds(5), 500);
         run(config.timing().leaseRules());
         config.network().kafka().records().ifPresent(RecordSigning::warmUp);
         grants.warmUp();

@@ -50,6 +50,7 @@ class FailoverService implements CommandLabels {
     private static final Logger LOG = LoggerFactory.getLogger(FailoverService.class);
     private static final String KAFKA = "pgbaton.kafka.";
     private static final int START_SECONDS = 3;
+    private static final int SLOW_START_SECONDS = 60;
     private static final long SEND_SECONDS = 4;
     /// Enough rounds for the JIT to compile the frequently used code.
     private static final int WARM_UP_ROUNDS = 5;
@@ -142,15 +143,22 @@ class FailoverService implements CommandLabels {
         Thread.ofPlatform().daemon().name("pgbaton-rehearsal").start(this::warmUp);
     }
 
-    /// Runs once the service is ready, or after a few seconds if Kafka is unavailable. It pauses between rounds, so
-    /// that real decisions take priority.
+    private void awaitReady(int seconds) throws InterruptedException {
+        for (int waited = 0; waited < seconds * 10 && !thread.isReady(); waited++) {
+            Thread.sleep(100);
+        }
+    }
+
+    /// Waits for the startup to finish and pauses between rounds, so that real decisions take priority.
     private void warmUp() {
         RegistryMeters discardedMeters = new RegistryMeters(new SimpleMeterRegistry(), _ -> {});
         try {
-            for (int waited = 0; waited < START_SECONDS * 10 && !thread.isReady(); waited++) {
-                Thread.sleep(100);
-            }
+            awaitReady(START_SECONDS);
             NativeSignatures.load();
+            // a training run of pgbaton-aot has no Kafka, so it never becomes ready
+            if (System.getenv("PGBATON_AOT_OUTPUT") == null) {
+                awaitReady(SLOW_START_SECONDS);
+            }
             for (int round = 0; round < WARM_UP_ROUNDS; round++) {
                 DecisionWarmUp.simulate(rules, discardedMeters);
                 records.ifPresent(RecordSigning::warmUp);
