@@ -25,7 +25,8 @@ public final class CommittedReader implements AutoCloseable {
     private final KafkaConsumer<String, byte[]> consumer;
     private final Topic topic;
 
-    private CommittedReader(Map<String, Object> kafka, Topic topic) {
+    /// Does not contact Kafka. Call [#seekToBeginning] before reading.
+    public CommittedReader(Map<String, Object> kafka, Topic topic) {
         this.topic = topic;
         Map<String, Object> settings = new HashMap<>(kafka);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");

@@ -1,20 +1,14 @@
 package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.authority.kafka.KafkaAcls;
-import io.pgbaton.contracts.Topic;
-import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.kafka.BrokerLaunch;
-import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -25,11 +19,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /// The Kafka administration tasks of the outage scenarios.
@@ -84,22 +76,6 @@ final class KafkaOperator {
             return false;
         } catch (InterruptedException e) {
             throw interrupted(e);
-        }
-    }
-
-    /// The last view of `cluster` in the decision log; empty if the log has none or cannot be read yet.
-    Optional<ClusterView> storedView(String cluster) {
-        try (CommittedReader log = CommittedReader.fromBeginning(fleet.login().kafka(), Topic.DECISIONS)) {
-            Optional<ClusterView> last = Optional.empty();
-            for (ConsumerRecord<String, byte[]> record : log.readToEnd(cluster)) {
-                if (JsonCodec.read(record.value(), Decision.class)
-                        instanceof JsonCodec.Known<Decision>(Decision.ViewChanged changed)) {
-                    last = Optional.of(changed.view());
-                }
-            }
-            return last;
-        } catch (FleetException | KafkaException _) {
-            return Optional.empty();
         }
     }
 

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Failures of Kafka alone. None of them may disturb a client.
 final class KafkaOutageScenarios {
@@ -86,13 +87,14 @@ final class KafkaOutageScenarios {
             run.poll("the ACLs to be restored", run.kafka()::applyAcls);
             long begin = System.nanoTime();
             restartedServices.forEach(FleetComponent::start);
-            before.forEach((name, view) -> run.poll(
-                    "the new decision log to have the term, primary, labels and pause of " + name,
-                    () -> run.kafka()
-                            .storedView(name)
-                            .filter(stored -> isRestored(view, stored))
-                            .isPresent()));
-            run.threeNodes().checkDuration("views restored", OutageRun.millisSince(begin), RESTORE_LIMIT);
+            try (LoggedViews log = new LoggedViews(run.fleet())) {
+                run.poll("the new decision log to have every cluster's term, primary, labels and pause", () -> {
+                    Map<String, ClusterView> after = log.poll();
+                    return before.entrySet().stream()
+                            .allMatch(view -> isRestored(view.getValue(), after.get(view.getKey())));
+                });
+                run.threeNodes().checkDuration("views restored", OutageRun.millisSince(begin), RESTORE_LIMIT);
+            }
             run.awaitHealthy();
             failOverIntoHistory(run);
         } finally {
@@ -117,8 +119,9 @@ final class KafkaOutageScenarios {
                         WatchedCluster::name, cluster -> run.failover().view(cluster.name())));
     }
 
-    private static boolean isRestored(ClusterView before, ClusterView after) {
-        return after.term().isAtLeast(before.term())
+    private static boolean isRestored(ClusterView before, @Nullable ClusterView after) {
+        return after != null
+                && after.term().isAtLeast(before.term())
                 && after.primary().equals(before.primary())
                 && after.labels().equals(before.labels())
                 && after.policy().paused().equals(before.policy().paused());
