@@ -110,11 +110,15 @@ final class FleetBench implements Runnable {
             BenchSetup.stderr().println("issuing certificates for " + clusters + " clusters ...");
             LoadScenarios scenarios = teardown.register(new LoadScenarios(fleet, settings), LoadScenarios::close);
             if (cases.contains(LoadScenarios.Case.REAL)) {
-                scenarios.measureRealCluster(report("real, without load"));
+                scenarios.realCluster().measure(report("real, without load"));
             }
             scenarios.startLoad();
             EnumSet.copyOf(cases)
                     .forEach(each -> scenarios.run(each, report(each.name().toLowerCase(Locale.ROOT))));
+            if (cases.contains(LoadScenarios.Case.REAL)) {
+                scenarios.stopLoad();
+                scenarios.realCluster().measureAgentStart(report("real, load stopped"));
+            }
         } finally {
             bench.print(measurements);
         }

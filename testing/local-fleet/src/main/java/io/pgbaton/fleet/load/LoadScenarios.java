@@ -74,8 +74,16 @@ public final class LoadScenarios implements AutoCloseable {
                 .forEach(intact::add);
     }
 
-    public void measureRealCluster(LoadReport report) {
-        new RealClusterProbe(fleet, FailoverApi.of(service, fleet.login())).measure(report);
+    public RealClusterProbe realCluster() {
+        return new RealClusterProbe(fleet, FailoverApi.of(service, fleet.login()));
+    }
+
+    /// Permanently stops the services and the simulator. Kafka keeps the whole fleet's records.
+    public void stopLoad() {
+        fleet.plan().instances().stream()
+                .filter(instance -> fleet.process(instance.name()).isPresent())
+                .forEach(this::kill);
+        load.close();
     }
 
     public void startLoad() {
@@ -93,7 +101,7 @@ public final class LoadScenarios implements AutoCloseable {
         load.takeMaxDelay();
         switch (scenario) {
             case STEADY -> steady(report);
-            case REAL -> measureRealCluster(report);
+            case REAL -> realCluster().measure(report);
             case CRASH -> crashOneAtATime(report);
             case STORM -> reportDecisions(crash(settings.crashes()), report);
             case STALL -> stallKafka(report);

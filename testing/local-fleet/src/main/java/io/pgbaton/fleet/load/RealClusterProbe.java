@@ -18,14 +18,19 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Measures the write outage and the agent start time of the fleet's real cluster.
-record RealClusterProbe(Fleet fleet, FailoverApi service) {
+public record RealClusterProbe(Fleet fleet, FailoverApi service) {
 
     private static final int ROUNDS = 5;
     private static final int WRITES_PER_SECOND = 100;
 
-    void measure(LoadReport report) {
+    public void measure(LoadReport report) {
         ClusterPlan cluster = fleet.plan().clusters().getFirst();
         report.add("write outage after a crash, median", median(() -> outageMillis(cluster)), "ms");
+        measureAgentStart(report);
+    }
+
+    public void measureAgentStart(LoadReport report) {
+        ClusterPlan cluster = fleet.plan().clusters().getFirst();
         DoubleSummaryStatistics cpu = new DoubleSummaryStatistics();
         report.add("agent start, median", median(() -> agentStartMillis(cluster, cpu)), "ms");
         report.add("agent start, mean CPU time", 1_000 * cpu.getAverage(), "ms");
