@@ -177,11 +177,12 @@ final class SimulatedRejoiner {
         NodeId primary = view.primary().orElse(upstream);
         boolean[] answered = {false};
         String peerAddress = env.world().peers().address(primary);
+        int requester = program.incarnation();
         env.world().network().stream(env.host().address(), peerAddress, () -> {
             SimulatedPostgres source = env.world().peers().server(primary);
             if (source != null && source.isUp() && source.program().isRunning()) {
                 env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> {
-                    if (!answered[0]) {
+                    if (!answered[0] && program.incarnation() == requester) {
                         answered[0] = true;
                         then.accept(source);
                     }
