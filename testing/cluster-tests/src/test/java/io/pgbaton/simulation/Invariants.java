@@ -161,6 +161,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     @Override
     public void promoting(NodeId node, Term term, long basedOn) {
         promotions++;
+        losses.promoting();
         promoteCalls.put(
                 node, new PromoteCall(term, hostOf(node).server().program().incarnation(), causeOf(node, term)));
         NodeId other = promotedUnder.putIfAbsent(term, node);

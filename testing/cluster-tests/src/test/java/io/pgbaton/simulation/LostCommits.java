@@ -18,6 +18,7 @@ final class LostCommits {
     private boolean tampered;
     private boolean replaced;
     private long reported;
+    private long reportedAtCall;
     private long commits;
     private long lossy;
 
@@ -71,6 +72,7 @@ final class LostCommits {
         confirmed = null;
         replaced = false;
         reported = 0;
+        reportedAtCall = 0;
     }
 
     /// A heartbeat with this position has been stored.
@@ -78,6 +80,11 @@ final class LostCommits {
         if (node.equals(primary)) {
             reported = Math.max(reported, position);
         }
+    }
+
+    /// An agent calls `pg_promote`. A heartbeat that is stored later cannot prevent this promotion.
+    void promoting() {
+        reportedAtCall = reported;
     }
 
     void promoted(NodeId node, Wal log, Cause cause) {
@@ -104,6 +111,7 @@ final class LostCommits {
         primary = node;
         acknowledged = log;
         reported = 0;
+        reportedAtCall = 0;
     }
 
     private void count(NodeId node, Wal kept, Wal last, Cause cause) {
@@ -111,9 +119,10 @@ final class LostCommits {
             throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
                     + kept.end() + " to " + last.end());
         }
-        if (cause == Cause.AUTOMATIC && reported - kept.end() > maximumLag) {
-            throw new Violation("F6: n" + node + " was promoted automatically and lacks " + (reported - kept.end())
-                    + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);
+        if (cause == Cause.AUTOMATIC && reportedAtCall - kept.end() > maximumLag) {
+            throw new Violation(
+                    "F6: n" + node + " was promoted automatically and lacks " + (reportedAtCall - kept.end())
+                            + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);
         }
         lossy++;
         for (Wal at = last; at != null && at != kept; at = at.previous()) {
