@@ -99,6 +99,13 @@ public final class SimulatedCluster {
         runUntil(cluster -> cluster.isHealthy(), START_TIMEOUT);
     }
 
+    /// Starts another standby, without waiting for it to join.
+    public SimulatedHost addStandby() {
+        SimulatedHost host = world.host(new NodeId(world.hosts.size() + world.witnesses.size() + 1));
+        host.boot();
+        return host;
+    }
+
     /// Starts a witness, and runs until it votes.
     public SimulatedWitness addWitness() {
         SimulatedWitness witness = world.witness(new NodeId(world.hosts.size() + world.witnesses.size() + 1));

@@ -3,6 +3,7 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
@@ -13,6 +14,7 @@ import io.pgbaton.simulation.node.SimulatedWitness;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// The drills for the rules that keep a cluster safe and writable while its control plane fails (L8, L9, F5b, O6).
 final class ControlPlaneDrills {
@@ -224,10 +226,24 @@ final class ControlPlaneDrills {
         }
     }
 
-    /// Power and Kafka's data are lost right after the standbys have joined.
+    /// Power and Kafka's data are lost when a new standby has adopted its first view, which no other node has read.
     void newClusterLosesLog() {
+        SimulatedHost joining = cluster.addStandby();
+        // keeps the periodic update from storing an earlier view
+        joining.disk().full = true;
+        cluster.runUntil(each -> each.view().member(joining.node()).isPresent(), LONG);
+        cluster.run(Duration.ofMillis(20));
+        long shared = cluster.view().version();
+        cluster.hosts().stream()
+                .filter(host -> host != joining)
+                .forEach(host -> cluster.network().cut(SimulatedKafka.ADDRESS, host.address()));
+        cluster.submit(new Request.LabelCluster(Map.of("zone", "a"), List.of()));
+        cluster.runUntil(each -> each.view().version() > shared, LONG);
+        joining.disk().full = false;
+        cluster.runUntil(_ -> joining.disk().standing.view() > shared, LONG);
         correlated.losePower(chance.millis(5_000, 10_000));
         correlated.loseKafkaData(chance.millis(500, 2_000), true);
+        cluster.network().heal();
         cluster.run(Duration.ofSeconds(25));
     }
 
