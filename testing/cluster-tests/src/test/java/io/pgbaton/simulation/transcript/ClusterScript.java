@@ -182,8 +182,8 @@ final class ClusterScript {
         Predicate<SimulatedCluster> end = switch (words[words.length - 1]) {
             case "healthy" -> SimulatedCluster::isHealthy;
             case "halted" -> SimulatedCluster::isHalted;
-            case "pg_promote" -> _ -> recorder.lastLineEndsWith("calls pg_promote");
-            case "writable" -> _ -> recorder.lastLineEndsWith("is writable");
+            case "pg_promote" -> _ -> recorder.hasNewLineEndingWith("calls pg_promote");
+            case "writable" -> _ -> recorder.hasNewLineEndingWith("is writable");
             case "freezing" -> each -> each.view().phase() instanceof Phase.Freezing;
             case "promoting" -> each -> each.view().phase() instanceof Phase.Promoting;
             default -> _ -> false;

@@ -41,8 +41,11 @@ final class TranscriptRecorder {
         return List.copyOf(lines);
     }
 
-    boolean lastLineEndsWith(String message) {
-        return !lines.isEmpty() && lines.getLast().endsWith(message);
+    /// Whether a line since the last command ends with `message`.
+    boolean hasNewLineEndingWith(String message) {
+        return lines.reversed().stream()
+                .takeWhile(line -> !line.startsWith("> "))
+                .anyMatch(line -> line.endsWith(message));
     }
 
     /// Discards everything recorded so far.
