@@ -16,6 +16,7 @@ import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.LeaseTermsUpdate;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
@@ -198,7 +199,8 @@ record LifecycleRequests(Situation situation) {
                         emptiedSet(),
                         null,
                         policy.standingOrders().register(id).start(id))
-                .with(situation.managed()));
+                .with(situation.managed())
+                .with(LeaseTermsUpdate.atRegistration(situation.rules())));
         draft.change(
                 new ClusterView.Reign(first, id, node.systemId().orElse(null), null, opened, null),
                 new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, new Phase.Switchover(request.id(), id)),

@@ -12,6 +12,12 @@ import java.util.stream.Collectors;
 /// Keeps the lease terms in the view up to date while the primary is healthy (rules L8, L9, M1).
 public record LeaseTermsUpdate(Situation situation) {
 
+    /// A newly registered primary is the only member, so it must not depend on Kafka from its first write on.
+    public static ClusterPolicy.Lease atRegistration(FailoverRules rules) {
+        return new ClusterPolicy.Lease(
+                rules.leaseGrace().toMillis(), List.of(), rules.leaseGrace().isPositive(), 0);
+    }
+
     public void apply(DecisionBuilder draft) {
         ClusterView view = situation.view();
         ClusterPolicy.Lease current = view.policy().leaseTerms();

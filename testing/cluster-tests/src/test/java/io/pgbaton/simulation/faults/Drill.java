@@ -304,6 +304,7 @@ public enum Drill {
     NEW_CLUSTER_LOSES_LOG((cluster, _) -> new ControlPlaneDrills(cluster).newClusterLosesLog()),
     SECOND_AGENT_DURING_RESTORE((cluster, _) -> new ControlPlaneDrills(cluster).secondAgentDuringRestore()),
     REGISTERED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).registeredWhileCutOff()),
+    REGISTERED_BEFORE_OUTAGE((cluster, _) -> new LifecycleDrills(cluster).registeredBeforeOutage()),
     REMOVED_WHILE_CUT_OFF((cluster, _) -> new LifecycleDrills(cluster).removedWhileCutOff()),
     STANDBYS_RESTORED((cluster, _) -> new LifecycleDrills(cluster).standbysRestored()),
     OLD_HISTORY_RETURNS((cluster, _) -> new LifecycleDrills(cluster).oldHistoryReturns()),

@@ -109,13 +109,29 @@ final class LifecycleDrills {
         run(45_000, 50_000);
     }
 
+    /// A registered primary loses Kafka as soon as it is writable. It must keep running (rule L9).
+    void registeredBeforeOutage() {
+        registerPrimaryAlone();
+        cluster.runUntil(_ -> primary.server().isWritable(), LONG);
+        faults.cutFromKafka(primary);
+        run(40_000, 45_000);
+        if (!primary.server().isWritable()) {
+            throw new Violation("L9: a primary without standbys stopped after its registration");
+        }
+        standbys.forEach(SimulatedHost::boot);
+    }
+
     private void recoverPrimaryAlone() {
+        registerPrimaryAlone();
+        cluster.runUntil(each -> primary.server().isWritable() && each.view().phase() instanceof Phase.Steady, LONG);
+    }
+
+    private void registerPrimaryAlone() {
         run(2_000, 3_000);
         standbys.forEach(SimulatedHost::powerOff);
         directories.restore(primary);
         run(3_000, 4_000);
         cluster.submit(new Request.ReregisterPrimary(primary.node(), null));
-        cluster.runUntil(each -> primary.server().isWritable() && each.view().phase() instanceof Phase.Steady, LONG);
     }
 
     /// The standbys lack a bulk load, and the primary's host is lost during a restart in place.

@@ -69,6 +69,8 @@ public enum Mutation {
     VOTES_AFTER_RESTART,
     /// L9: the primary never runs standalone.
     NO_STANDALONE,
+    /// L9: a newly registered primary runs standalone only after its promotion is confirmed.
+    STANDALONE_LATE,
     /// L9: the failover service does not know that the primary may run standalone.
     STANDALONE_UNKNOWN,
     /// F5b: voters do not report the primary's position.

@@ -97,7 +97,9 @@ public final class Mutations {
                 || has(Mutation.STANDALONE_UNKNOWN)) {
             grace = Duration.ofHours(1).toMillis();
         }
-        boolean standalone = has(Mutation.STANDALONE_UNKNOWN) || (terms.standalone() && !has(Mutation.NO_STANDALONE));
+        boolean withheld = has(Mutation.NO_STANDALONE)
+                || (has(Mutation.STANDALONE_LATE) && changed.reason() == Reason.PRIMARY_REGISTERED);
+        boolean standalone = has(Mutation.STANDALONE_UNKNOWN) || (terms.standalone() && !withheld);
         ClusterPolicy policy =
                 view.policy().with(new ClusterPolicy.Lease(grace, terms.witnesses(), standalone, terms.acknowledged()));
         ClusterView read = new ClusterView(
