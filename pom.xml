@@ -355,7 +355,6 @@
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
               <pgbaton.docs.write>${pgbaton.docs.write}</pgbaton.docs.write>
-              <pgbaton.test.process>${surefire.forkNumber}</pgbaton.test.process>
               <pgbaton.repository>${maven.multiModuleProjectDirectory}</pgbaton.repository>
             </systemPropertyVariables>
           </configuration>
