@@ -22,7 +22,9 @@ final class AgentKafkaSettings {
 
     static Map<String, Object> producer(KafkaEndpoint kafka, String client) {
         Map<String, Object> settings = ClientSettings.producer(kafka, client);
-        settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 1_500);
+        // Longer than the request timeout. If a record expires before its request does, the client leaves a gap in
+        // its sequence numbers, and Kafka rejects the next record until that one expires too.
+        settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 1_750);
         settings.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
         settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, METADATA_RETRY_MILLIS);
         // A claim may be the first in months, and database clients are waiting for it.
