@@ -3,8 +3,10 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.agent.state.LeaseFile;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.RequestId;
@@ -114,6 +116,11 @@ class ServiceCommandsTest {
                                 .query("SELECT count(*) FROM pg_stat_activity WHERE query = 'CHECKPOINT'")
                                 .equals("1"));
                 cluster.change(1, 1, new Phase.Steady());
+                // the checkpoint must not end before the agent has read the new view
+                LeaseFile state = new LeaseFile(first.stateDirectory());
+                await().atMost(TIMEOUT)
+                        .until(() ->
+                                state.storedView().map(ClusterView::version).orElse(0L) == cluster.version());
             } finally {
                 Signal.CONT.sendTo(checkpointer);
             }
