@@ -145,9 +145,9 @@ final class ClusterRun {
 
     /// Applies the memory update after the read-back, because entering a new phase clears the milestones of the old
     /// one.
-    void stored() {
+    void stored(MonotonicTime now) {
         if (awaited != null) {
-            state = state.stored(awaited.memoryUpdate());
+            state = state.stored(awaited.memoryUpdate().readBackAt(now));
             awaited = null;
             if (timer.hasNewInput()) {
                 schedule.changed(this);

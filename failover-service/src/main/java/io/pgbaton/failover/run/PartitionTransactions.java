@@ -90,7 +90,7 @@ final class PartitionTransactions {
         }
         for (Pending pending : inFlight) {
             if (stage == Stage.READING_BACK) {
-                pending.cluster().stored();
+                pending.cluster().stored(now);
             } else {
                 pending.cluster().discardAwaited(now);
             }

@@ -61,6 +61,8 @@ class DecisionLoopTest {
         private final List<ClusterEvent> events = new ArrayList<>();
         private Duration lag = Duration.ZERO;
         private long markers;
+        /// Keeps transactions from completing.
+        private boolean stalled;
 
         @Override
         public Duration lag(int partition) {
@@ -69,6 +71,9 @@ class DecisionLoopTest {
 
         @Override
         public List<Inbound> poll(Duration timeout) {
+            if (stalled) {
+                return List.of();
+            }
             List<Inbound> all = List.copyOf(inbound);
             inbound.clear();
             return all;
@@ -275,6 +280,36 @@ class DecisionLoopTest {
         run(Duration.ofMillis(100), second);
         read(promiseOfSecond());
         run(Duration.ofMillis(100), second);
+    }
+
+    private long freezes() {
+        return log.decisions.stream().filter(Decision.Freeze.class::isInstance).count();
+    }
+
+    /// Lets the next transaction take six seconds, and continues for half a second.
+    private void runWithSlowTransaction() {
+        log.stalled = true;
+        run(Duration.ofSeconds(6), first, second);
+        log.stalled = false;
+        run(Duration.ofMillis(500), first, second);
+    }
+
+    @Test
+    void slowTransactionLeavesAgentsTheFullTimeToRespond() {
+        registerBoth();
+        run(Duration.ofSeconds(1), first, second);
+
+        first.crash();
+        runWithSlowTransaction();
+        assertThat(freezes()).isEqualTo(1);
+        run(Duration.ofSeconds(1), first, second);
+        assertThat(freezes()).isEqualTo(2);
+
+        read(promiseOfSecond());
+        runWithSlowTransaction();
+        assertThat(promotions()).isEqualTo(1);
+        run(Duration.ofSeconds(5), first, second);
+        assertThat(promotions()).isEqualTo(2);
     }
 
     @Test

@@ -1,10 +1,14 @@
 package io.pgbaton.failover.decide.state;
 
 import io.pgbaton.contracts.id.NodeId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Identifies a point in time that the service remembers for a cluster or, if `node` is set, for one of its nodes.
 public record Milestone(Kind kind, @Nullable NodeId node) {
+
+    private static final Set<Kind> COMMANDS =
+            Set.of(Kind.FREEZE_SENT, Kind.FENCE_SENT, Kind.PROMOTE_SENT, Kind.FOLLOW_SENT, Kind.REJOIN_SENT);
 
     public enum Kind {
         /// The latest possible start of an outage: when the primary's last heartbeat before the election was
@@ -61,6 +65,11 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
 
     public static Milestone of(Kind kind, NodeId node) {
         return new Milestone(kind, node);
+    }
+
+    /// Whether the milestone starts the interval after which a command is repeated.
+    boolean isCommand() {
+        return COMMANDS.contains(kind);
     }
 
     /// Whether the milestone is kept when the phase changes.
