@@ -116,8 +116,6 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
         Map<String, Object> settings = producer();
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, GROUP + "-" + partition);
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 10_000);
-        // a timeout aborts the transaction, so it cannot cause duplicates
-        settings.remove(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
         // there is one producer per partition, which is too many for frequent metadata requests
         settings.remove(ProducerConfig.METADATA_MAX_AGE_CONFIG);
         // a transaction that directly follows another is retried until the first one's markers are written
