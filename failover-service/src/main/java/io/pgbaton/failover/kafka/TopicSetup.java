@@ -5,6 +5,7 @@ import io.pgbaton.kafka.KafkaErrors;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +16,13 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
-import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,12 +80,9 @@ public final class TopicSetup {
     /// the heartbeats topic or the decision log is unusable.
     public TopicSurvey ensure(int shared) throws ExecutionException, InterruptedException {
         Map<Topic, String> failures = createMissing(survey(shared));
-        TopicSurvey found = survey(shared);
-        for (int attempt = 0; attempt < MAX_VISIBILITY_CHECKS && isIncomplete(found, failures.keySet()); attempt++) {
-            // a broker may not yet know a topic that the controller has created
-            Thread.sleep(50);
-            found = survey(shared);
-        }
+        Set<Topic> expected = EnumSet.allOf(Topic.class);
+        expected.removeAll(failures.keySet());
+        TopicSurvey found = awaitVisible(shared, expected);
         for (Topic topic : TopicSurvey.REQUIRED) {
             if (found.countOf(topic) != shared) {
                 throw new IllegalStateException(failures.getOrDefault(
@@ -99,9 +94,19 @@ public final class TopicSetup {
         return found;
     }
 
-    private static boolean isIncomplete(TopicSurvey found, Set<Topic> failed) {
-        return Arrays.stream(Topic.values())
-                .anyMatch(topic -> !failed.contains(topic) && found.countOf(topic) < found.shared());
+    /// A broker may not yet know a topic that the controller has created. Returns the last survey, even if it is
+    /// incomplete.
+    private TopicSurvey awaitVisible(int shared, Set<Topic> expected) throws ExecutionException, InterruptedException {
+        TopicSurvey found = survey(shared);
+        for (int attempt = 0; attempt < MAX_VISIBILITY_CHECKS && isIncomplete(found, expected); attempt++) {
+            Thread.sleep(50);
+            found = survey(shared);
+        }
+        return found;
+    }
+
+    private static boolean isIncomplete(TopicSurvey found, Set<Topic> expected) {
+        return expected.stream().anyMatch(topic -> found.countOf(topic) < found.shared());
     }
 
     TopicSurvey survey(int shared) throws ExecutionException, InterruptedException {
@@ -139,7 +144,7 @@ public final class TopicSetup {
     Map<Topic, String> createMissing(TopicSurvey found) throws ExecutionException, InterruptedException {
         Map<Topic, String> failures = new EnumMap<>(Topic.class);
         if (!found.missing().isEmpty()) {
-            failures.putAll(create(found, ReplicationFactor.of(admin, settings.replicationFactor())));
+            failures.putAll(create(found));
         }
         for (Topic topic : found.differing()) {
             if (found.countOf(topic) < found.shared()) {
@@ -153,35 +158,16 @@ public final class TopicSetup {
         return Arrays.stream(Topic.values()).map(Topic::topicName).toList();
     }
 
-    /// Uses one request, because a broker creates a hundred partitions as fast as twenty.
-    private Map<Topic, String> create(TopicSurvey found, ReplicationFactor factor) throws InterruptedException {
-        Map<String, KafkaFuture<Void>> results = admin.createTopics(found.missing().stream()
-                        .map(topic -> new NewTopic(topic.topicName(), found.shared(), (short) factor.replicas())
-                                .configs(factor.settingsOf(topic)))
-                        .toList())
-                .values();
-        Map<Topic, String> failures = new EnumMap<>(Topic.class);
-        for (Topic topic : found.missing()) {
-            try {
-                Objects.requireNonNull(results.get(topic.topicName())).get();
-                LOG.info(
-                        "Created topic {} with {} partitions, replication factor {} and min.insync.replicas={}",
-                        topic.topicName(),
-                        found.shared(),
-                        factor.replicas(),
-                        factor.minInSync());
-            } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof TopicExistsException)) {
-                    String advice = e.getCause() instanceof InvalidReplicationFactorException
-                            ? " Start the missing brokers or set pgbaton.topics.replication-factor."
-                            : "";
-                    failures.put(
-                            topic,
-                            "Failed to create topic " + topic.topicName() + ": " + KafkaErrors.describe(e) + advice);
-                }
-            }
+    /// Creates the decision log first, because the other topics copy its placement.
+    private Map<Topic, String> create(TopicSurvey found) throws ExecutionException, InterruptedException {
+        ReplicationFactor factor = ReplicationFactor.of(admin, settings.replicationFactor());
+        TopicCreation creation = new TopicCreation(admin, factor);
+        TopicSurvey current = found;
+        if (!found.has(Topic.DECISIONS)
+                && creation.create(List.of(Topic.DECISIONS), found).isEmpty()) {
+            current = awaitVisible(found.shared(), EnumSet.of(Topic.DECISIONS));
         }
-        return failures;
+        return creation.create(current.missing(), current);
     }
 
     /// Returns the error message if Kafka rejects the change.

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 
 /// A snapshot of the existing topics and of the partition count that they should share.
@@ -40,6 +43,15 @@ public record TopicSurvey(int shared, Map<Topic, TopicDescription> existing) {
                 .mapToInt(partition -> partition.replicas().size())
                 .min()
                 .orElse(0);
+    }
+
+    /// The IDs of each partition's replicas, with the preferred leader first; empty if the topic is missing.
+    Map<Integer, List<Integer>> placementOf(Topic topic) {
+        return of(topic).stream()
+                .flatMap(description -> description.partitions().stream())
+                .collect(Collectors.toMap(
+                        TopicPartitionInfo::partition,
+                        partition -> partition.replicas().stream().map(Node::id).toList()));
     }
 
     /// Whether the partition exists and has a leader.
