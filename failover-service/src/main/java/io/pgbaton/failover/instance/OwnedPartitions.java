@@ -90,7 +90,7 @@ final class OwnedPartitions {
                 .toList();
         for (int partition : order.next(waiting, owned, now)) {
             owned.put(partition, OwnedPartition.begin(++count, now));
-            journal.open(partition);
+            journal.open(partition, order.isOccupied(partition));
         }
         fence();
         startReadingHeartbeats(now);

@@ -56,7 +56,8 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
     }
 
     /// Starts to fence the previous owner of `partition` (rule O1). [#isOpen] returns true once that is done.
-    public void open(int partition) {
+    /// An `urgent` writer then connects to its partition leaders while the takeover continues.
+    public void open(int partition, boolean urgent) {
         PartitionWriter writer = new PartitionWriter(settings, partition, backlog);
         PartitionWriter before = writers.put(partition, writer);
         if (before != null) {
@@ -65,6 +66,9 @@ public final class TransactionalJournal implements Journal, AutoCloseable {
         threads.execute(() -> {
             try {
                 writer.open(backoff());
+                if (urgent) {
+                    writer.warmUp(WARM_UP_IDLE_TIME, backoff());
+                }
             } catch (InterruptedException | InterruptException _) {
                 Thread.currentThread().interrupt();
             }
