@@ -38,6 +38,7 @@ public final class LogReader implements AutoCloseable {
     /// A flood of events must not delay decisions.
     private static final Duration EVENT_BUDGET = Duration.ofMillis(1);
 
+    private static final long FULL_READ_RECORDS = 100_000;
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration REQUESTS_LOOKBACK = Duration.ofHours(1);
     private static final Duration EVENTS_LOOKBACK = Duration.ofHours(2);
@@ -92,7 +93,8 @@ public final class LogReader implements AutoCloseable {
                 .forEach(consumer::seek));
         Map<TopicPartition, Long> decisions = new HashMap<>(unread);
         decisions.keySet().retainAll(of(Topic.DECISIONS));
-        StartOffsets.ofDecisions(consumer, decisions, now, STARTUP_TIMEOUT).forEach(consumer::seek);
+        StartOffsets.ofDecisions(consumer, decisions, FULL_READ_RECORDS, now, STARTUP_TIMEOUT)
+                .forEach(consumer::seek);
     }
 
     private static Duration lookbackOf(Topic topic) {

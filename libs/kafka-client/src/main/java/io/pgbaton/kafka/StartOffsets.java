@@ -15,19 +15,21 @@ public final class StartOffsets {
 
     /// Every current view was written within this period (rule O5).
     private static final Duration DECISION_LOOKBACK = Duration.ofDays(2);
-    /// A partition with at most this many records is read from the beginning.
-    private static final long MAX_FULL_READ_RECORDS = 100_000;
 
     private StartOffsets() {}
 
-    /// Returns the start offsets for the decision log: the beginning of a short partition, and the last two days of
-    /// a long one. `ends` are the end offsets.
+    /// Returns the start offsets for the decision log: the beginning of a partition with at most `fullReadLimit`
+    /// records, and the last two days of a longer one. `ends` are the end offsets.
     public static Map<TopicPartition, Long> ofDecisions(
-            Consumer<?, ?> consumer, Map<TopicPartition, Long> ends, Instant now, Duration timeout) {
+            Consumer<?, ?> consumer,
+            Map<TopicPartition, Long> ends,
+            long fullReadLimit,
+            Instant now,
+            Duration timeout) {
         Map<TopicPartition, Long> starts = new HashMap<>(consumer.beginningOffsets(ends.keySet(), timeout));
         Map<TopicPartition, Long> longPartitions = new HashMap<>();
         ends.forEach((partition, end) -> {
-            if (end - starts.getOrDefault(partition, 0L) > MAX_FULL_READ_RECORDS) {
+            if (end - starts.getOrDefault(partition, 0L) > fullReadLimit) {
                 longPartitions.put(partition, now.minus(DECISION_LOOKBACK).toEpochMilli());
             }
         });

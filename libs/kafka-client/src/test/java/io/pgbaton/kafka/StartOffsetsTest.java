@@ -42,7 +42,7 @@ class StartOffsetsTest {
 
     @Test
     void readsShortPartitionFullyAndLongOneForTwoDays() {
-        assertThat(StartOffsets.ofDecisions(consumer(), ENDS, NOW, TIMEOUT))
+        assertThat(StartOffsets.ofDecisions(consumer(), ENDS, 100, NOW, TIMEOUT))
                 .isEqualTo(Map.of(SHORT, 7L, LONG, 99L, IDLE, 3L));
         assertThat(requested)
                 .containsOnlyKeys(LONG, IDLE)

@@ -53,6 +53,9 @@ public final class DecisionReader implements Runnable {
     /// The failover service writes each view daily, and reads no further back than this (rule O5).
     private static final Duration OLDEST_VIEW = Duration.ofDays(2);
 
+    /// Low, because most records of a large fleet belong to other clusters.
+    private static final long FULL_READ_RECORDS = 2_000;
+
     private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final KafkaEndpoint kafka;
@@ -168,7 +171,7 @@ public final class DecisionReader implements Runnable {
         consumer.assign(List.of(partition));
         Map<TopicPartition, Long> ends = consumer.endOffsets(List.of(partition));
         long end = Objects.requireNonNull(ends.get(partition), "no end of " + partition);
-        StartOffsets.ofDecisions(consumer, ends, clock.instant(), REQUEST_TIMEOUT)
+        StartOffsets.ofDecisions(consumer, ends, FULL_READ_RECORDS, clock.instant(), REQUEST_TIMEOUT)
                 .forEach(consumer::seek);
         long checkedAt = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {

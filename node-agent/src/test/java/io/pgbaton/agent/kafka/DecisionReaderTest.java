@@ -38,6 +38,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.management.MBeanServerDelegate;
 import javax.management.MBeanServerNotification;
 import javax.management.NotificationListener;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -145,6 +147,47 @@ class DecisionReaderTest {
         }
 
         assertThat(terms).containsExactly(1L, 3L);
+    }
+
+    /// Rule O5. The topic keeps the producer's timestamps, so that its records can be old.
+    @Test
+    void skipsTheOldRecordsOfALargeFleet() throws Exception {
+        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("kafka"))) {
+            Map<String, Object> client = Map.of("bootstrap.servers", broker.bootstrapServers());
+            try (Admin admin = Admin.create(client);
+                    KafkaProducer<byte[], byte[]> producer =
+                            new KafkaProducer<>(client, new ByteArraySerializer(), new ByteArraySerializer())) {
+                admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1)))
+                        .all()
+                        .get();
+                var _ = producer.send(daysOld(3, OWN, 1)).get();
+                for (int term = 1; term <= 3_000; term++) {
+                    var _ = producer.send(daysOld(3, NEIGHBOR, term));
+                }
+                var _ = producer.send(daysOld(1, OWN, 2)).get();
+            }
+            Recorder recorder = new Recorder();
+            Thread reader = Thread.ofPlatform()
+                    .start(new DecisionReader(
+                            KafkaEndpoint.plain(broker.bootstrapServers()), OWN, "old", recorder, Clock.systemUTC()));
+            try {
+                await().atMost(Duration.ofMinutes(1)).until(() -> recorder.caughtUp);
+            } finally {
+                reader.interrupt();
+                reader.join();
+            }
+        }
+
+        assertThat(terms).containsExactly(2L);
+    }
+
+    private static ProducerRecord<byte[], byte[]> daysOld(int days, ClusterId cluster, long term) {
+        return new ProducerRecord<>(
+                TOPIC,
+                0,
+                System.currentTimeMillis() - Duration.ofDays(days).toMillis(),
+                key(cluster),
+                JsonCodec.write(new Decision.Freeze(cluster, 1, new Term(term), false)));
     }
 
     @Test
