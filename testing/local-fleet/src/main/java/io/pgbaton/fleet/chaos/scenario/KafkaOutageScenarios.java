@@ -26,6 +26,12 @@ final class KafkaOutageScenarios {
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(60);
     private static final String LABEL = "chaos_run";
 
+    /// Unlike a `finally` block, a failing cleanup does not replace the scenario's own error.
+    private interface Cleanup extends AutoCloseable {
+        @Override
+        void close();
+    }
+
     private KafkaOutageScenarios() {}
 
     static List<OutageScenario> all() {
@@ -78,7 +84,7 @@ final class KafkaOutageScenarios {
     private static void loseData(OutageRun run, List<FleetComponent> restartedServices) {
         String paused = run.replicated().getLast().name();
         Map<String, ClusterView> before = labelAndPause(run, paused);
-        try {
+        try (Cleanup _ = () -> run.failover().submit(paused, new Request.Resume())) {
             restartedServices.forEach(FleetComponent::kill);
             run.kill(run.testbed().brokerHosts());
             run.kafka().deleteData();
@@ -97,8 +103,6 @@ final class KafkaOutageScenarios {
             }
             run.awaitHealthy();
             failOverIntoHistory(run);
-        } finally {
-            run.failover().submit(paused, new Request.Resume());
         }
     }
 
