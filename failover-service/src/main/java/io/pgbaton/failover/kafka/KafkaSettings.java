@@ -116,6 +116,8 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
         Map<String, Object> settings = producer();
         settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, GROUP + "-" + partition);
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 10_000);
+        // collects a transaction into one request per broker, until the writer flushes it
+        settings.put(ProducerConfig.LINGER_MS_CONFIG, 100);
         // there is one producer per partition, which is too many for frequent metadata requests
         settings.remove(ProducerConfig.METADATA_MAX_AGE_CONFIG);
         // a transaction that directly follows another is retried until the first one's markers are written

@@ -185,6 +185,8 @@ final class PartitionWriter implements AutoCloseable {
             open.beginTransaction();
             List<Future<RecordMetadata>> decisions = send(open, OutgoingRecord.decisionsOf(batch, partition));
             List<Future<RecordMetadata>> acknowledgments = send(open, with);
+            // on another thread, because flush also waits for the secondary topics
+            Thread.ofVirtual().name("pgbaton-flush").start(open::flush);
             long endOffset = endOf(decisions);
             Set<Topic> failedTopics = failedTopics(with, acknowledgments);
             if (failedTopics.isEmpty()) {
