@@ -25,6 +25,9 @@ public final class WhileFreezing {
     /// How long to wait for the standby that an operator requested before another may be chosen.
     private static final Duration REQUESTED_NODE_TIMEOUT = Duration.ofSeconds(2);
 
+    /// How long to wait for the first response before operators are alerted. It allows for one repeated freeze.
+    private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+
     private final Situation situation;
     private final Phase.Freezing freezing;
     private final DecisionBuilder draft;
@@ -158,7 +161,8 @@ public final class WhileFreezing {
         if (!answers.alive().isEmpty()) {
             events.emitUnreachableOnce();
         } else if (answers.isEmpty()
-                && situation.phaseLasted(situation.rules().timeouts().election())) {
+                && situation.phaseLasted(situation.rules().timeouts().election())
+                && (answers.missing().isEmpty() || situation.phaseLasted(FIRST_RESPONSE_TIMEOUT))) {
             events.refuseOnce(Reason.NO_CANDIDATE, events.describeMissingPromises());
         }
         // an agent responds to every freeze, so a lost response costs one second instead of a new election

@@ -2,6 +2,7 @@ package io.pgbaton.failover.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.script.World;
@@ -33,6 +34,18 @@ class OpenElectionTest {
         world.get(3).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
         assertThat(world.view().term()).isEqualTo(new Term(10));
+    }
+
+    @Test
+    void slowStandbysCauseNoRefusal() {
+        world.get(2).silent = true;
+        world.get(3).silent = true;
+        loseThePrimary();
+        world.run(Duration.ofMillis(900));
+        world.get(3).silent = false;
+
+        assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
+        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isZero();
     }
 
     @Test
