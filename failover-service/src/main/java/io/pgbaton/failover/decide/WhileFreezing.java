@@ -16,6 +16,7 @@ import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 
 /// Decides while an election is open. It counts the responses and then chooses a candidate (rule F6), reaffirms the
@@ -104,13 +105,20 @@ public final class WhileFreezing {
         return answers.isComplete() || (!answers.isEmpty() && hasWaitedForOthers());
     }
 
-    /// The election may have been open for long before the first standby lost the primary. The others get a full
-    /// timeout from that point.
+    /// The first promise may come long after the election opened, because Kafka was slow or the standbys were still
+    /// in contact with the primary. Standbys that can still respond get a full timeout from that point.
     private boolean hasWaitedForOthers() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
+        boolean awaited =
+                !answers.alive().isEmpty() || answers.missing().stream().anyMatch(this::isRunningStandby);
         return situation.phaseLasted(responseTimeout())
-                && (answers.alive().isEmpty()
-                        || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
+                && (!awaited || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
+    }
+
+    private boolean isRunningStandby(NodeId node) {
+        NodeEvidence standby = situation.of(node);
+        return situation.isReporting(node)
+                && (standby.is(NodeCondition.STREAMING) || standby.is(NodeCondition.DETACHED));
     }
 
     /// Whether a node that was unavailable when this election opened had promised a later term, in an election that

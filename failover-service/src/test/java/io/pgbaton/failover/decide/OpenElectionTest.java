@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// A node that returns during an election or a halt may be the candidate that was missing.
@@ -46,6 +50,29 @@ class OpenElectionTest {
 
         assertThat(world.runUntil(() -> world.isSteady(3), SOON)).isTrue();
         assertThat(world.count(EventKind.FAILOVER_REFUSED)).isZero();
+    }
+
+    @Test
+    void bestStandbyIsChosenAlthoughAllPromisesAreLate() {
+        world.get(2).ignoresCommands = true;
+        world.get(3).ignoresCommands = true;
+        loseThePrimary();
+        world.run(Duration.ofMillis(1_500));
+
+        promise(2, world.get(1).lsn - 100);
+        promise(3, world.get(1).lsn);
+
+        assertThat(world.view().primary()).as("%s", world.view().phase()).contains(new NodeId(3));
+    }
+
+    private void promise(int node, long lsn) {
+        world.read(FreezeAnswer.promised(
+                world.cluster,
+                new NodeId(node),
+                world.view().term().next(),
+                new FreezeAnswer.Position(
+                        Objects.requireNonNull(world.view().reign().timeline()), new Lsn(lsn), new Lsn(lsn))));
+        world.run(Duration.ofMillis(200));
     }
 
     @Test
