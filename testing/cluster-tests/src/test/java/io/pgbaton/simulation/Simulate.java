@@ -82,10 +82,21 @@ public final class Simulate {
         for (long seed = from; seed < from + seeds; seed++) {
             RandomWalk.Outcome outcome = new RandomWalk(seed, drill, without, tracing).run();
             outcome.trace().forEach(System.out::println);
+            if (!outcome.passed()) {
+                System.out.println("seed " + seed + ": " + outcome.violation());
+                System.out.println("  replay it with " + replay(seed));
+            }
             totals.add(outcome);
         }
         totals.print();
         return totals.failed == 0 ? 0 : 1;
+    }
+
+    private String replay(long seed) {
+        StringBuilder command = new StringBuilder(Seeds.replay(seed));
+        drill.ifPresent(name -> command.append(" --drill ").append(name));
+        without.forEach(rule -> command.append(" --without ").append(rule));
+        return command.toString();
     }
 
     private static final class Totals {
@@ -113,8 +124,6 @@ public final class Simulate {
             outcome.faults().forEach((fault, times) -> faults.merge(fault, times, Integer::sum));
             if (!outcome.passed()) {
                 failed++;
-                System.out.println("seed " + outcome.seed() + ": " + outcome.violation());
-                System.out.println("  replay it with " + Seeds.replay(outcome.seed()));
             }
         }
 
