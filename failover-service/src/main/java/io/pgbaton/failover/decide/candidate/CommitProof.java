@@ -46,12 +46,12 @@ public record CommitProof(List<ClusterPolicy.Synchronous> activeSets, List<Candi
         return excluded;
     }
 
-    /// Whether the candidate is at least as far as every member of every set, including those that are
-    /// disqualified.
+    /// Whether the candidate is in one of the sets, and at least as far as every member of every set, including those
+    /// that are disqualified. While the set changes, the furthest node may be in only one of them.
     private boolean hasAllCommits(Candidate candidate) {
         Optional<Candidate> furthest =
                 promised.stream().filter(other -> isInAny(other.node())).max(POSITION);
-        return activeSets.stream().allMatch(set -> set.has(candidate.node()))
+        return (activeSets.isEmpty() || isInAny(candidate.node()))
                 && furthest.filter(other -> POSITION.compare(candidate, other) < 0)
                         .isEmpty();
     }

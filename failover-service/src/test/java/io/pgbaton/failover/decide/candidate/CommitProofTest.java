@@ -85,9 +85,23 @@ class CommitProofTest {
         assertThat(both.excluded()).containsOnlyKeys(new NodeId(2));
 
         CommitProof proven =
-                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 10), candidate(4, 99)));
+                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 9), candidate(4, 99)));
         assertThat(proven.isMissing()).isFalse();
         assertThat(proven.excluded()).containsOnlyKeys(new NodeId(3), new NodeId(4));
+    }
+
+    @Test
+    void furthestMemberOfAnySetCanBeChosenWhileSetChanges() {
+        List<Candidate> promised = List.of(candidate(2, 10), candidate(3, 11));
+        List<List<ClusterPolicy.Synchronous>> changes = List.of(
+                List.of(any(1, 2), any(1, 2, 3)),
+                List.of(any(1, 2, 3), any(1, 2)),
+                List.of(any(1, 2), any(1, 3)),
+                List.of(any(1, 3), any(1, 2)));
+
+        assertThat(changes)
+                .allSatisfy(sets ->
+                        assertThat(new CommitProof(sets, promised).excluded()).containsOnlyKeys(new NodeId(2)));
     }
 
     @Test
