@@ -290,6 +290,8 @@ public enum Drill {
         primary.boot();
     }),
     OWNER_CHANGES_LATE((cluster, _) -> new ControlPlaneDrills(cluster).ownerChangesLate()),
+    PROMISES_LATE((cluster, _) -> new ElectionDrills(cluster).promisesLate()),
+    SET_GROWS((cluster, _) -> new ElectionDrills(cluster).setGrows()),
     ZONE_LOST((cluster, _) -> new ControlPlaneDrills(cluster).zoneLost()),
     MAJORITY_CUT_OFF((cluster, _) -> new ControlPlaneDrills(cluster).majorityCutOff()),
     WITNESS_LOST_LAST((cluster, _) -> new ControlPlaneDrills(cluster).witnessLostLast()),

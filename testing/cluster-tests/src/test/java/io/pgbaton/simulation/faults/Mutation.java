@@ -19,6 +19,8 @@ public enum Mutation {
     DOWN_DECIDES,
     /// F1: an election that opened before the silence was complete counts as the end of the lease.
     EARLY_ELECTION_DECIDES,
+    /// F4: a standby that has not promised does not count as running, so the first late promise decides.
+    FIRST_PROMISE_DECIDES,
     /// O4: readers accept any view as the successor of their own.
     NO_FIRST_WINS,
     /// F10: the primary's return during an election is ignored.
@@ -45,6 +47,8 @@ public enum Mutation {
     ANY_CONNECTION,
     /// F5, S3: a primary reports a view version before commits wait for that view's standbys.
     QUORUM_UNPROVEN,
+    /// F5: a standby that only the newer of two synchronous sets names cannot be chosen.
+    EVERY_SET_REQUIRED,
     /// R2: a rewind is trusted by its exit status and is not recorded.
     REWIND_BELIEVED,
     /// F5, F6: a standby is promoted regardless of its lag.

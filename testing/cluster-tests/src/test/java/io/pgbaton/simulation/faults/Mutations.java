@@ -26,6 +26,7 @@ import io.pgbaton.failover.run.Inbound;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class Mutations {
     private final Set<Mutation> all = EnumSet.noneOf(Mutation.class);
 
     private Heartbeat.@Nullable Standing lastOfPrimary;
+    private Optional<ClusterPolicy.Synchronous> adoptedSet = Optional.empty();
 
     public Mutations(Set<Mutation> mutations) {
         all.addAll(mutations);
@@ -170,6 +172,16 @@ public final class Mutations {
                 && inbound instanceof Inbound.ReportIn(int partition, FreezeAnswer answer)) {
             return new Inbound.ReportIn(partition, answer.withPrimaryPosition(null));
         }
+        if (has(Mutation.FIRST_PROMISE_DECIDES)
+                && inbound instanceof Inbound.ReportIn(int partition, Heartbeat heartbeat)
+                && view.phase() instanceof Phase.Freezing freezing
+                && freezing.next().isAbove(heartbeat.standing().promised())
+                && heartbeat.servesAs(Role.STANDBY)) {
+            return new Inbound.ReportIn(partition, asStarting(heartbeat));
+        }
+        if (has(Mutation.EVERY_SET_REQUIRED) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
+            return new Inbound.ReportIn(partition, refusedOutsideAdoptedSet(report, view));
+        }
         boolean anyAgent = has(Mutation.ANY_AGENT) || (has(Mutation.FIRST_AGENT_KEPT) && view.version() == 0);
         if (anyAgent && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, withoutInstallation(report));
@@ -302,6 +314,30 @@ public final class Mutations {
                 heartbeat.beat(),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
                 heartbeat.server());
+    }
+
+    /// The promise of a refused node counts, but the node is not chosen.
+    private Report refusedOutsideAdoptedSet(Report report, ClusterView view) {
+        if (report instanceof Heartbeat heartbeat
+                && view.isPrimary(heartbeat.node())
+                && heartbeat.standing().view() == view.version()) {
+            adoptedSet = view.policy().commitsWaitFor();
+        }
+        return report instanceof FreezeAnswer answer
+                        && answer.position() != null
+                        && adoptedSet.filter(set -> !set.has(answer.node())).isPresent()
+                ? FreezeAnswer.refused(answer.cluster(), answer.node(), answer.term(), answer.position(), "mutation")
+                : report;
+    }
+
+    private static Heartbeat asStarting(Heartbeat heartbeat) {
+        Heartbeat.Server server = heartbeat.server();
+        return new Heartbeat(
+                heartbeat.cluster(),
+                heartbeat.node(),
+                heartbeat.beat(),
+                heartbeat.standing(),
+                new Heartbeat.Server(ServerState.STARTING, null, server.systemId(), server.wal(), null));
     }
 
     public Move nextMove(MoveSituation situation) {

@@ -1,0 +1,86 @@
+package io.pgbaton.simulation.faults;
+
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.simulation.SimulatedCluster;
+import io.pgbaton.simulation.SimulatedHost;
+import io.pgbaton.simulation.SimulationSettings;
+import io.pgbaton.simulation.Violation;
+import io.pgbaton.simulation.kafka.SimulatedKafka;
+import java.time.Duration;
+import java.util.List;
+
+/// The drills for the choice of a candidate (rules F4, F5). Each adds a standby to the cluster.
+final class ElectionDrills {
+
+    private static final Duration LONG = Duration.ofSeconds(90);
+
+    private final SimulatedCluster cluster;
+    private final SimulatedHost primary;
+    private final List<SimulatedHost> others;
+    private final SimulatedHost added;
+
+    ElectionDrills(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.primary = cluster.host(cluster.primary());
+        this.others = cluster.hosts().stream().filter(host -> host != primary).toList();
+        this.added = cluster.addStandby();
+        cluster.runUntilAllStreaming();
+    }
+
+    /// The primary crashes and releases its lease, so one promise is enough. All standbys respond after the election
+    /// timeout, and the one with the least WAL responds first.
+    void promisesLate() {
+        cluster.run(Duration.ofSeconds(8));
+        writeOnlyTo(others, List.of(added));
+        added.server().program().stop();
+        others.forEach(standby -> standby.server().program().stop());
+        primary.server().kill();
+        cluster.runUntil(_ -> cluster.view().phase() instanceof Phase.Freezing freezing && freezing.released(), LONG);
+        primary.powerOff();
+        run(1_100, 1_300);
+        added.server().program().resume();
+        run(200, 300);
+        others.forEach(standby -> standby.server().program().resume());
+        awaitSuccessor();
+        if (cluster.primary().equals(added.node())) {
+            throw new Violation("F4: the first promise decided, although a running standby had more WAL");
+        }
+    }
+
+    /// The primary is lost before it adopts a larger synchronous set, whose new member has the most WAL.
+    void setGrows() {
+        run(2_000, 3_000);
+        cluster.network().cut(SimulatedKafka.ADDRESS, primary.address());
+        cluster.reaches(_ -> isSynchronous(added), Duration.ofSeconds(5));
+        writeOnlyTo(List.of(added), others);
+        primary.powerOff();
+        awaitSuccessor();
+    }
+
+    private boolean isSynchronous(SimulatedHost standby) {
+        return cluster.view()
+                .policy()
+                .commitsWaitFor()
+                .filter(set -> set.has(standby.node()))
+                .isPresent();
+    }
+
+    private void writeOnlyTo(List<SimulatedHost> ahead, List<SimulatedHost> behind) {
+        behind.forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
+        primary.server().load(SimulationSettings.MAXIMUM_LAG / 10);
+        long end = primary.server().files().wal.end();
+        cluster.runUntil(
+                _ -> ahead.stream()
+                        .allMatch(standby -> standby.server().files().wal.end() >= end),
+                LONG);
+    }
+
+    private void awaitSuccessor() {
+        cluster.runUntil(_ -> !cluster.primary().equals(primary.node()), LONG);
+        primary.boot();
+    }
+
+    private void run(long minMillis, long maxMillis) {
+        cluster.run(Duration.ofNanos(cluster.chance().millis(minMillis, maxMillis)));
+    }
+}
