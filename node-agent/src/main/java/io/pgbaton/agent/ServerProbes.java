@@ -48,7 +48,7 @@ final class ServerProbes {
         this.writes = new WriteProbe(
                 postgres, observer, directory.wal(), config.timing().write());
         observer.watch(writes);
-        this.conninfo = new ConninfoProbe(postgres, observer);
+        this.conninfo = new ConninfoProbe(postgres, observer::last);
         this.server = new ServerContext(config, postgres, directory, observer, state);
     }
 

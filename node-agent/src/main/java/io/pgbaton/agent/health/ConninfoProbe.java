@@ -10,11 +10,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Connects to the server through `conninfo`, as other nodes do. The agent may use a local connection, which would
 /// not reveal that `conninfo` leads to no server, the wrong server or a read-only one. Runs on its own thread,
-/// because name resolution can be slow.
+/// because name resolution can be slow. A login with TLS and SCRAM is expensive, so a healthy, unchanged server is
+/// checked only once a minute.
 public final class ConninfoProbe implements Runnable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -23,6 +25,7 @@ public final class ConninfoProbe implements Runnable {
 
     private static final long INTERVAL_MILLIS = 10_000;
     private static final long RETRY_MILLIS = 3_000;
+    private static final int MAX_SKIPS = 5;
 
     /// Checks only the server-wide setting. A role or database may be read-only on purpose.
     private static final String READ_ONLY = """
@@ -32,12 +35,16 @@ public final class ConninfoProbe implements Runnable {
             """;
 
     private final Postgres postgres;
-    private final Observer observer;
+    private final Supplier<Observation> observer;
     private volatile StatusProbe.@Nullable Rejected rejection;
     private volatile boolean readOnly;
     private int failures;
+    /// The server's generation at the last check, if that check found no problem.
+    private @Nullable String healthyGeneration;
 
-    public ConninfoProbe(Postgres postgres, Observer observer) {
+    private int skips;
+
+    public ConninfoProbe(Postgres postgres, Supplier<Observation> observer) {
         this.postgres = postgres;
         this.observer = observer;
     }
@@ -61,8 +68,15 @@ public final class ConninfoProbe implements Runnable {
     }
 
     /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.
-    private void probe() {
-        if (observer.last().state() != ServerState.RUNNING) {
+    void probe() {
+        Observation last = observer.get();
+        String generation = last.status() == null ? null : last.status().generation();
+        if (generation != null && generation.equals(healthyGeneration) && skips++ < MAX_SKIPS) {
+            return;
+        }
+        skips = 0;
+        healthyGeneration = null;
+        if (last.state() != ServerState.RUNNING) {
             clearFailure();
             return;
         }
@@ -71,6 +85,7 @@ public final class ConninfoProbe implements Runnable {
                 ResultSet row = statement.executeQuery(READ_ONLY)) {
             row.next();
             readOnly = row.getBoolean(1);
+            healthyGeneration = readOnly ? null : generation;
             clearFailure();
         } catch (SQLException e) {
             String state = SessionFailure.sqlState(e);

@@ -7,7 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The server's status, from a single query.
-public record ServerStatus(Role role, int version, Heartbeat.Wal wal, Receiver receiver, List<String> attached) {
+///
+/// @param generation changes when the server reloads its configuration or the agent's session is replaced
+public record ServerStatus(
+        Role role, int version, Heartbeat.Wal wal, Receiver receiver, List<String> attached, String generation) {
 
     public ServerStatus {
         attached = List.copyOf(attached);

@@ -86,7 +86,8 @@ public final class StatusQuery {
                         THEN ARRAY(SELECT name || '=' || setting FROM pg_catalog.pg_settings
                                     WHERE name IN ('max_connections', 'max_worker_processes', 'max_wal_senders',
                                                    'max_prepared_transactions', 'max_locks_per_transaction')
-                                    ORDER BY name) END
+                                    ORDER BY name) END,
+                   pg_catalog.concat_ws(' ', pg_catalog.pg_backend_pid(), pg_catalog.pg_conf_load_time())
               FROM (SELECT pg_catalog.pg_is_in_recovery() AS recovery,
                            pg_catalog.pg_last_wal_receive_lsn() AS received,
                            pg_catalog.pg_last_wal_replay_lsn() AS replayed) AS me
@@ -140,7 +141,12 @@ public final class StatusQuery {
                     settingsBelowPrimary.isPresent());
             String[] attached = (String[]) row.getArray(14).getArray();
             return new ServerStatus(
-                    recovery ? Role.STANDBY : Role.PRIMARY, row.getInt(2), wal, receiver, List.of(attached));
+                    recovery ? Role.STANDBY : Role.PRIMARY,
+                    row.getInt(2),
+                    wal,
+                    receiver,
+                    List.of(attached),
+                    row.getString(19));
         }
     }
 

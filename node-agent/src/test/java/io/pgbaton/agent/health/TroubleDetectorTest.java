@@ -178,7 +178,7 @@ class TroubleDetectorTest {
         Long lag = state == null ? null : Long.valueOf(4_096);
         ServerStatus.Receiver receiver =
                 new ServerStatus.Receiver("host=n1", state, 10L, lag, 0L, false, null, StatusQuery.PAUSED, false);
-        ServerStatus status = new ServerStatus(Role.STANDBY, 150_000, wal, receiver, List.of());
+        ServerStatus status = new ServerStatus(Role.STANDBY, 150_000, wal, receiver, List.of(), "");
         return new Observation(ServerState.RUNNING, Role.STANDBY, null, status, state == null ? 0L : null);
     }
 
@@ -197,7 +197,7 @@ class TroubleDetectorTest {
     private static Observation running(Role role, ServerStatus.Receiver receiver) {
         Lsn at = new Lsn(1 << 20);
         ServerStatus status = new ServerStatus(
-                role, 150_000, new Heartbeat.Wal(new Timeline(1), null, at, at, at), receiver, List.of());
+                role, 150_000, new Heartbeat.Wal(new Timeline(1), null, at, at, at), receiver, List.of(), "");
         boolean detached = role == Role.STANDBY && receiver.state() == null;
         return new Observation(ServerState.RUNNING, role, null, status, detached ? 0L : null);
     }

@@ -86,7 +86,8 @@ class ServerEventsTest {
                 150_004,
                 wal,
                 new ServerStatus.Receiver("", null, null, null, null, false),
-                List.of(attached));
+                List.of(attached),
+                "");
         return new Observation(ServerState.RUNNING, Role.PRIMARY, null, status, null);
     }
 

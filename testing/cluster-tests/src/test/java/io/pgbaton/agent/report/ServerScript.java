@@ -203,6 +203,7 @@ public final class ServerScript {
                 150_000,
                 new Heartbeat.Wal(new Timeline(1), null, at, at, at),
                 new ServerStatus.Receiver(from, receiver, 10L, lag, 0L, false),
-                List.of());
+                List.of(),
+                "");
     }
 }
