@@ -4,6 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.postgres.StopMode;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashSet;
@@ -20,6 +22,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Compares a cluster's events in Kafka with their rows in the history database.
 public final class HistoryAudit {
+
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
     private final Fleet fleet;
     private final String cluster;
@@ -110,7 +114,8 @@ public final class HistoryAudit {
     }
 
     private Connection connect() throws SQLException {
-        return fleet.servers().connect(fleet.plan().history(), Secrets.SUPERUSER, "pgbaton");
+        return new ServerClient(fleet.login(), LOGIN_TIMEOUT)
+                .connect(fleet.plan().history(), Secrets.SUPERUSER, "pgbaton");
     }
 
     private static FleetException unreadable(SQLException e) {
