@@ -85,9 +85,10 @@ class CommitProofTest {
         assertThat(both.excluded()).containsOnlyKeys(new NodeId(2));
 
         CommitProof proven =
-                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 9), candidate(4, 99)));
+                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 10), candidate(4, 99)));
         assertThat(proven.isMissing()).isFalse();
-        assertThat(proven.excluded()).containsOnlyKeys(new NodeId(3), new NodeId(4));
+        // node 3 is in only one set but has the same WAL as node 2, and node 4 is in no set
+        assertThat(proven.excluded()).containsOnlyKeys(new NodeId(4));
     }
 
     @Test

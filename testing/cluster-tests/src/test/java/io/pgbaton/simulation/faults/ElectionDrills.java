@@ -51,6 +51,7 @@ final class ElectionDrills {
     void setGrows() {
         run(2_000, 3_000);
         cluster.network().cut(SimulatedKafka.ADDRESS, primary.address());
+        // with asynchronous replication, this wait expires and an ordinary failover follows
         cluster.reaches(_ -> isSynchronous(added), Duration.ofSeconds(5));
         writeOnlyTo(List.of(added), others);
         primary.powerOff();
