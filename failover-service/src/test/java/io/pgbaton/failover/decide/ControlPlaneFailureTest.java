@@ -3,6 +3,7 @@ package io.pgbaton.failover.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
@@ -29,6 +30,17 @@ class ControlPlaneFailureTest {
 
     private String lastReason(EventKind kind) {
         return String.valueOf(world.last(kind).outcome().data().get("reason"));
+    }
+
+    private boolean isStandaloneAfter(Reason change) {
+        return world.logged(Decision.ViewChanged.class).reversed().stream()
+                .filter(changed -> changed.reason() == change)
+                .findFirst()
+                .orElseThrow()
+                .view()
+                .policy()
+                .leaseTerms()
+                .standalone();
     }
 
     /// Node 1's host is lost, and the failover service starts when its heartbeats are no longer read.
@@ -58,6 +70,24 @@ class ControlPlaneFailureTest {
         assertThat(failsOverWithin(Duration.ofMillis(3_030 + 30_300 - 500))).isFalse();
         assertThat(lastReason(EventKind.FAILOVER_REFUSED)).isEqualTo("GRACE_PERIOD");
         assertThat(failsOverWithin(Duration.ofSeconds(2))).isTrue();
+    }
+
+    @Test
+    void viewWithoutLastStandbyLetsPrimaryRunStandalone() {
+        world = World.ofNodes(2);
+        world.get(2).silent = true;
+        world.run(Duration.ofSeconds(10));
+
+        assertThat(isStandaloneAfter(Reason.NODE_NOT_ELECTABLE)).isTrue();
+    }
+
+    @Test
+    void viewAfterFailoverToOnlyStandbyLetsItRunStandalone() {
+        world = World.ofNodes(2);
+        world.get(1).silent = true;
+        assertThat(failsOverWithin(LEASE_AND_ELECTION)).isTrue();
+
+        assertThat(isStandaloneAfter(Reason.PROMOTED)).isTrue();
     }
 
     @Test

@@ -55,7 +55,9 @@ public final class DecisionBuilder {
     public void change(ClusterView.Reign reign, Phase phase, List<ClusterView.Member> members, Justification why) {
         ClusterView view = situation.view();
         String trace = new ChangeTrace(view).forPhase(phase);
-        ClusterView next = new ClusterView(view.cluster(), view.version() + 1, reign, phase, members, policy, trace);
+        ClusterPolicy terms =
+                phase instanceof Phase.Steady ? LeaseTermsUpdate.standaloneIfAlone(policy, reign, members) : policy;
+        ClusterView next = new ClusterView(view.cluster(), view.version() + 1, reign, phase, members, terms, trace);
         change = new Decision.ViewChanged(next, view.version(), why.reason(), why.explanation());
     }
 

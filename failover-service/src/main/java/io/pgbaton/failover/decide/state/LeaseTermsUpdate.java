@@ -18,6 +18,22 @@ public record LeaseTermsUpdate(Situation situation) {
                 rules.leaseGrace().toMillis(), List.of(), rules.leaseGrace().isPositive(), 0);
     }
 
+    /// A primary without an electable standby has no voters. The view that leaves it alone must therefore also let
+    /// it run standalone, because Kafka may fail before the next view.
+    static ClusterPolicy standaloneIfAlone(
+            ClusterPolicy policy, ClusterView.Reign reign, List<ClusterView.Member> members) {
+        ClusterPolicy.Lease terms = policy.leaseTerms();
+        return terms.graceMillis() > 0 && isAlone(reign, members)
+                ? policy.with(
+                        new ClusterPolicy.Lease(terms.graceMillis(), terms.witnesses(), true, terms.acknowledged()))
+                : policy;
+    }
+
+    private static boolean isAlone(ClusterView.Reign reign, List<ClusterView.Member> members) {
+        return members.stream()
+                .noneMatch(member -> member.electable() && !member.node().equals(reign.primary()));
+    }
+
     public void apply(DecisionBuilder draft) {
         ClusterView view = situation.view();
         ClusterPolicy.Lease current = view.policy().leaseTerms();
@@ -31,8 +47,7 @@ public record LeaseTermsUpdate(Situation situation) {
 
     /// Stays set until the primary has adopted a view in which it cannot run standalone.
     private boolean standalone(ClusterPolicy.Lease current) {
-        boolean alone = situation.view().members().stream()
-                .noneMatch(member -> member.electable() && !situation.view().isPrimary(member.node()));
+        boolean alone = isAlone(situation.view().reign(), situation.view().members());
         boolean usable = alone && current.graceMillis() > 0;
         return (alone && situation.rules().leaseGrace().isPositive())
                 || (current.standalone() && (usable || !isAdopted()));

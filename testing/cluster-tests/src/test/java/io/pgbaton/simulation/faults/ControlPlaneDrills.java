@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// The drills for the rules that keep a cluster safe and writable while its control plane fails (L8, L9, F5b, O6).
+/// The drills for the rules that keep a cluster safe and writable while its control plane fails (L8, F5b, O6).
 final class ControlPlaneDrills {
 
     private static final Duration LONG = Duration.ofSeconds(90);
@@ -116,26 +116,6 @@ final class ControlPlaneDrills {
         cluster.network().restore(address(witness), primary.address());
         faults.cutFromPeers(primary);
         cluster.run(Duration.ofSeconds(10));
-    }
-
-    /// Every standby is gone, and then Kafka is down for two minutes. The primary must keep running.
-    void standaloneWithoutKafka() {
-        standbys.forEach(SimulatedHost::powerOff);
-        awaitNoElectableStandby();
-        correlated.stallKafka(Duration.ofMinutes(2).toNanos());
-        expectNoInterruption(Duration.ofSeconds(130));
-        standbys.forEach(SimulatedHost::boot);
-    }
-
-    /// The standbys return and become electable, but the standalone primary never reads that and is then cut off.
-    void standbyUnacknowledged() {
-        standbys.forEach(SimulatedHost::powerOff);
-        awaitNoElectableStandby();
-        cluster.network().cut(SimulatedKafka.ADDRESS, primary.address());
-        standbys.forEach(SimulatedHost::boot);
-        cluster.reaches(_ -> hasElectableStandby(), Duration.ofSeconds(20));
-        cluster.isolate(primary.node());
-        cluster.run(SimulationSettings.GRACE.plusSeconds(20));
     }
 
     /// The primary's host and every failover service fail together. The standbys are up to date and must take over.
@@ -260,16 +240,6 @@ final class ControlPlaneDrills {
             cluster.addWitness();
         }
         cluster.run(Duration.ofSeconds(2));
-    }
-
-    private void awaitNoElectableStandby() {
-        cluster.runUntil(_ -> !hasElectableStandby(), LONG);
-        cluster.run(Duration.ofSeconds(2));
-    }
-
-    private boolean hasElectableStandby() {
-        return cluster.view().members().stream()
-                .anyMatch(member -> member.electable() && !member.node().equals(primary.node()));
     }
 
     private void expectNoInterruption(Duration time) {

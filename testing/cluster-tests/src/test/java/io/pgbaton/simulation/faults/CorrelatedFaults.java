@@ -73,7 +73,7 @@ record CorrelatedFaults(SimulatedCluster cluster, Faults faults) {
         faults.undo(time, () -> cluster.heal(node));
     }
 
-    private void stop(SimulatedService service, long time) {
+    void stop(SimulatedService service, long time) {
         service.link().program().kill();
         service.release();
         faults.undo(time, () -> {

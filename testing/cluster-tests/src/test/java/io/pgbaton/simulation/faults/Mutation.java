@@ -75,6 +75,8 @@ public enum Mutation {
     NO_STANDALONE,
     /// L9: a newly registered primary runs standalone only after its promotion is confirmed.
     STANDALONE_LATE,
+    /// L9: the view that removes the last electable standby does not let the primary run standalone.
+    STANDALONE_IN_NEXT_VIEW,
     /// L9: the failover service does not know that the primary may run standalone.
     STANDALONE_UNKNOWN,
     /// F5b: voters do not report the primary's position.

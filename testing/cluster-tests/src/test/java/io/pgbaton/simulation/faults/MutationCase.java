@@ -49,6 +49,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.VOTES_AFTER_RESTART), Optional.of(Drill.VOTER_FORGETS), 20),
             new MutationCase(Set.of(Mutation.NO_STANDALONE), Optional.of(Drill.STANDALONE_WITHOUT_KAFKA), 5),
             new MutationCase(Set.of(Mutation.STANDALONE_LATE), Optional.of(Drill.REGISTERED_BEFORE_OUTAGE), 5),
+            new MutationCase(Set.of(Mutation.STANDALONE_IN_NEXT_VIEW), Optional.of(Drill.OUTAGE_AFTER_LAST_STANDBY), 5),
             new MutationCase(Set.of(Mutation.STANDALONE_UNKNOWN), Optional.of(Drill.STANDBY_UNACKNOWLEDGED), 10),
             new MutationCase(Set.of(Mutation.POSITION_NOT_REPORTED), Optional.of(Drill.PRIMARY_AND_SERVICES_LOST), 10),
             new MutationCase(Set.of(Mutation.POSITION_NOT_CLAIMED), Optional.of(Drill.LAG_AND_SERVICES_LOST), 10),

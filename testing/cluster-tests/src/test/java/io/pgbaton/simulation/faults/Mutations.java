@@ -100,7 +100,8 @@ public final class Mutations {
             grace = Duration.ofHours(1).toMillis();
         }
         boolean withheld = has(Mutation.NO_STANDALONE)
-                || (has(Mutation.STANDALONE_LATE) && changed.reason() == Reason.PRIMARY_REGISTERED);
+                || (has(Mutation.STANDALONE_LATE) && changed.reason() == Reason.PRIMARY_REGISTERED)
+                || (has(Mutation.STANDALONE_IN_NEXT_VIEW) && changed.reason() == Reason.NODE_NOT_ELECTABLE);
         boolean standalone = has(Mutation.STANDALONE_UNKNOWN) || (terms.standalone() && !withheld);
         ClusterPolicy policy =
                 view.policy().with(new ClusterPolicy.Lease(grace, terms.witnesses(), standalone, terms.acknowledged()));
