@@ -13,10 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,8 +41,19 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
     private final Map<Integer, Marker> unsentMarkers = new ConcurrentHashMap<>();
 
     /// A send may block while Kafka is unavailable, and the decision thread must not.
-    private final ExecutorService threads = Executors.newSingleThreadExecutor(
+    private final ExecutorService markers = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("pgbaton-markers").factory());
+
+    /// A send also blocks while the requests topic is missing, which must not delay markers. Only the latest
+    /// introduction waits.
+    private final ExecutorService introductions = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            Thread.ofPlatform().daemon().name("pgbaton-introductions").factory(),
+            new ThreadPoolExecutor.DiscardOldestPolicy());
 
     /// `writer` identifies this service process, so that it recognizes its own markers.
     public NonTransactionalSender(KafkaSettings settings, String writer) {
@@ -63,7 +77,7 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
     @Override
     public void send(int partition, Marker marker) {
         if (unsentMarkers.put(partition, marker) == null) {
-            threads.execute(() -> {
+            markers.execute(() -> {
                 Marker latest = Objects.requireNonNull(unsentMarkers.remove(partition));
                 sendOrLog(
                         new ProducerRecord<>(
@@ -78,7 +92,7 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
 
     /// Sends an introduction to the other instances. A lost one is sent again later.
     public void send(VerifiedGroupMembers.Introduction introduction) {
-        threads.execute(() -> sendOrLog(
+        introductions.execute(() -> sendOrLog(
                 new ProducerRecord<>(Topic.REQUESTS.topicName(), keyOf(ClusterId.FLEET), JsonCodec.write(introduction)),
                 "this instance's introduction to the other failover services"));
     }
@@ -123,7 +137,8 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        markers.shutdownNow();
+        introductions.shutdownNow();
         producer.close(Duration.ofSeconds(1));
     }
 }
