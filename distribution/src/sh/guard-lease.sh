@@ -69,7 +69,10 @@ enforce_lease() {
     if [ -n "$writable" ] && { [ -e "$state/armed" ] || [ -n "${led:-}" ]; }; then
         victim=$postmaster
         left=$RETRY
+        # The agent may have stopped the server and removed the lease since the server was checked.
+        [ -e "/proc/$victim/exe" ] || victim=''
         kill_server || return
+        [ -n "$victim" ] || return 0
         log ERROR "Killed the server (pid $victim): it was writable without a lease and will restart as a standby"
         clock
         # whatever makes it writable again and again is told once a minute

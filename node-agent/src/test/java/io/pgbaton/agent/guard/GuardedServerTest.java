@@ -10,8 +10,10 @@ import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -161,6 +163,30 @@ class GuardedServerTest {
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         guard.awaitPolls(4);
         assertThat(SERVER.isRunning()).isTrue();
+    }
+
+    @Test
+    void reportsNoKillIfAgentStoppedServerWhileLeaseWasRead() throws IOException, InterruptedException {
+        becomePrimary(4);
+        guard.awaitPolls(2);
+        Path pipe = guard.state().resolve("pipe");
+        Path lease = guard.state().resolve("lease");
+        assertThat(new ProcessBuilder("mkfifo", "-m", "666", pipe.toString())
+                        .start()
+                        .waitFor())
+                .isZero();
+        Files.move(pipe, lease, StandardCopyOption.ATOMIC_MOVE);
+
+        // opens when the guard has seen the writable server and reads the lease
+        try (OutputStream _ = Files.newOutputStream(lease)) {
+            SERVER.killPostmaster();
+            eventually("the server to exit")
+                    .until(() -> SERVER.processes().all().isEmpty());
+            Files.delete(lease);
+        }
+
+        guard.awaitPolls(2);
+        assertThat(guard.logged()).doesNotContain("writable without a lease");
     }
 
     /// D2: the lease file is lost, and another primary can be elected when the lease expires.
