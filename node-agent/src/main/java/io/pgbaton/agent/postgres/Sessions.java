@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Opens connections with timeouts and the agent's [SessionSettings].
 public final class Sessions {
@@ -19,23 +21,24 @@ public final class Sessions {
     private static final String INVALID_AUTHORIZATION = "28000";
 
     private final Optional<Path> configured;
-    private volatile SessionSettings settings;
+    private final IntSupplier assumedMajor;
+    private volatile @Nullable SessionSettings accepted;
 
     /// Assumes that servers have the version of the local data directory. Without one, the version is detected on
-    /// connecting.
+    /// connecting, and an older server logs an error.
     public static Sessions of(AgentConfig config) {
-        int major = new DataDirectory(config.server().dataDirectory())
-                .majorVersion()
-                .orElse(NEWEST);
-        return new Sessions(config.server().replication().passfile(), SessionSettings.of(major));
+        DataDirectory directory = new DataDirectory(config.server().dataDirectory());
+        return new Sessions(
+                config.server().replication().passfile(),
+                () -> directory.majorVersion().orElse(NEWEST));
     }
 
     public Sessions(Optional<Path> configured) {
-        this(configured, SessionSettings.of(NEWEST));
+        this(configured, () -> NEWEST);
     }
 
-    private Sessions(Optional<Path> configured, SessionSettings settings) {
-        this.settings = settings;
+    private Sessions(Optional<Path> configured, IntSupplier assumedMajor) {
+        this.assumedMajor = assumedMajor;
         this.configured = configured;
     }
 
@@ -60,7 +63,8 @@ public final class Sessions {
 
     /// Returns the settings that the servers accepted, for passing to PostgreSQL's programs.
     public SessionSettings settings() {
-        return settings;
+        SessionSettings known = accepted;
+        return known == null ? SessionSettings.of(assumedMajor.getAsInt()) : known;
     }
 
     /// Opens a physical replication connection, which accepts replication commands instead of SQL.
@@ -75,7 +79,7 @@ public final class Sessions {
     private Connection connect(
             Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> applySettings)
             throws SQLException {
-        SessionSettings tried = settings;
+        SessionSettings tried = settings();
         while (true) {
             applySettings
                     .apply(tried, server)
@@ -83,7 +87,7 @@ public final class Sessions {
                     .ifPresent(options -> properties.setProperty("options", options));
             try {
                 Connection connection = DriverManager.getConnection(DriverSettings.URL, properties);
-                settings = tried;
+                accepted = tried;
                 return connection;
             } catch (SQLException e) {
                 tried = tried.older(e).orElseThrow(() -> explained(server, e));

@@ -35,8 +35,7 @@ final class CheckpointWait {
 
     CheckpointWait(ServerContext server) {
         this.server = server;
-        this.sources = new SourceTimeline(
-                new Sessions(server.config().server().replication().passfile()));
+        this.sources = new SourceTimeline(Sessions.of(server.config()));
     }
 
     /// Diagnoses the diverged local server as `pg_rewind` would see it.

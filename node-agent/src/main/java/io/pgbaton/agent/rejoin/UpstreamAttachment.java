@@ -61,8 +61,7 @@ final class UpstreamAttachment {
         this.cluster = cluster;
         this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
-        this.walAvailability = new WalAvailability(
-                new Sessions(server.config().server().replication().passfile()));
+        this.walAvailability = new WalAvailability(Sessions.of(server.config()));
         PostgresPrograms programs = LocalPostgres.programs(server.config());
         this.startup = new StartupProcess(server.directory(), programs);
         this.files = new InheritedSettings(server.config(), server.directory(), programs);

@@ -65,6 +65,9 @@ class FailoverTest {
                     .isTrue();
             cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE);
             cluster.awaitEvent(3, EventKind.FAILOVER_FOLLOW);
+            assertThat(second.stateDirectory().resolve("postgresql.log"))
+                    .content()
+                    .doesNotContain("unrecognized configuration parameter");
             second.server.execute("INSERT INTO t VALUES (1001)");
             cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
             assertThat(third.server.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
