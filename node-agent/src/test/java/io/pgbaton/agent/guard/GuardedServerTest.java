@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Tests the guard with a real PostgreSQL server that it started (rules L3, L5, L6).
 @Tag("integration")
@@ -166,6 +167,7 @@ class GuardedServerTest {
     }
 
     @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void reportsNoKillIfAgentStoppedServerWhileLeaseWasRead() throws IOException, InterruptedException {
         becomePrimary(4);
         guard.awaitPolls(2);
