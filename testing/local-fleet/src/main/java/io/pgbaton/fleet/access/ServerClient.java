@@ -104,13 +104,15 @@ public final class ServerClient {
 
     /// Connects as `user`, one of the fleet's two roles. By default, the TCP connection times out after 200 ms and
     /// a response after one second.
+    ///
+    /// The login as a whole has no timeout. The driver would abandon a slow login without stopping it, and on a
+    /// busy machine the abandoned logins would starve every retry.
     public Connection connect(NodePlan node, String user, String database) throws SQLException {
         probe(node);
         Properties properties = credentials(user);
         String seconds = Long.toString(connectTimeout.toSeconds() + 1);
         properties.setProperty("connectTimeout", seconds);
         properties.setProperty("socketTimeout", seconds);
-        properties.setProperty("loginTimeout", seconds);
         return DriverManager.getConnection(node.jdbcUrl(database), properties);
     }
 
