@@ -2,21 +2,25 @@ package io.pgbaton.fleet.process;
 
 import io.pgbaton.fleet.FleetException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Waits for a condition for as long as the programs involved make progress, however slow the machine is.
 ///
-/// Progress is a log message that has not appeared before, or sustained CPU use (a JVM logs nothing while it loads
+/// Progress is a log message that is new during this wait, or sustained CPU use (a JVM logs nothing while it loads
 /// classes). Messages that differ only in their numbers count once, so a retry loop is not progress.
 public final class ProgressWatch {
 
@@ -31,7 +35,9 @@ public final class ProgressWatch {
     private static final Pattern WORDS_WITH_DIGITS = Pattern.compile("[^ ]*[0-9][^ ]*");
 
     private final Duration stallTimeout;
-    private final List<Path> logs;
+    /// The length of each log when the watch was created. A restarted program repeats its earlier messages.
+    private final Map<Path, Long> logStarts = new HashMap<>();
+
     private final Supplier<Optional<ProcessId>> process;
     private final Set<String> messages = new HashSet<>();
     private double cpuSeconds;
@@ -39,7 +45,7 @@ public final class ProgressWatch {
     /// `process` supplies the process whose CPU time counts, if it is running.
     public ProgressWatch(Duration stallTimeout, List<Path> logs, Supplier<Optional<ProcessId>> process) {
         this.stallTimeout = stallTimeout;
-        this.logs = List.copyOf(logs);
+        logs.forEach(log -> logStarts.put(log, log.toFile().length()));
         this.process = process;
     }
 
@@ -60,8 +66,8 @@ public final class ProgressWatch {
     boolean hasProgressed() {
         double before = cpuSeconds;
         cpuSeconds = currentCpuSeconds();
-        boolean logged = messages.addAll(logs.stream()
-                .flatMap(log -> linesOf(log).stream())
+        boolean logged = messages.addAll(logStarts.entrySet().stream()
+                .flatMap(log -> linesOf(log.getKey(), log.getValue()))
                 .map(line -> WORDS_WITH_DIGITS.matcher(line).replaceAll(""))
                 .toList());
         return logged || cpuSeconds - before > BUSY_SHARE * stallTimeout.toMillis() / 1000;
@@ -79,12 +85,13 @@ public final class ProgressWatch {
         }
     }
 
-    private static List<String> linesOf(Path log) {
-        try {
-            return Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+    private static Stream<String> linesOf(Path log, long start) {
+        try (InputStream file = Files.newInputStream(log)) {
+            file.skipNBytes(start);
+            return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1).lines();
         } catch (IOException _) {
             // the program has not created its log yet
-            return List.of();
+            return Stream.empty();
         }
     }
 }

@@ -35,6 +35,16 @@ class ProgressWatchTest {
     }
 
     @Test
+    void countsTheMessagesOfARestartedProgramAgain() throws IOException {
+        List<String> startup = List.of("starting", "logs recovered", "ready");
+        Files.write(log, startup);
+        ProgressWatch restart = new ProgressWatch(Duration.ZERO, List.of(log), Optional::empty);
+        Iterator<String> messages = startup.iterator();
+
+        assertThat(restart.awaitWhile(() -> true, () -> logsLastOf(messages))).isTrue();
+    }
+
+    @Test
     void givesUpOnARetryLoop() {
         Iterator<String> messages = List.of(
                         "10:00:01 timeout after 301ms", "10:00:02 timeout after 300ms", "10:00:03 ready")
