@@ -49,6 +49,7 @@ public final class ScenarioRunner {
         long begin = System.nanoTime();
         try {
             testbed.restore();
+            hosts.fleet().awaitBrokers();
             if (!Deadline.in(RECOVERY_TIMEOUT)
                     .await(() -> hosts.fleet().servers().isFullyStreaming(cluster))) {
                 failures.add("no primary with every standby streaming " + RECOVERY_TIMEOUT.toSeconds()

@@ -80,6 +80,12 @@ public final class Testbed {
         return hosts.brokers().stream().map(host -> component(host.name())).toList();
     }
 
+    /// Starts the brokers that are down and waits for them, so that later timeouts do not include Kafka's startup.
+    public void startBrokers() {
+        brokers().forEach(FleetComponent::start);
+        fleet().awaitBrokers();
+    }
+
     public List<NetworkHost> brokerHosts() {
         return hosts.brokers();
     }

@@ -95,6 +95,11 @@ public final class Fleet {
                 secrets);
     }
 
+    /// Waits until every broker has completed its latest start, for as long as the brokers make progress.
+    public void awaitBrokers() {
+        new StartupWatch(this, programs()).awaitBrokers();
+    }
+
     /// Installs this repository's build over an older distribution. Running programs keep their version until they
     /// are restarted or reloaded.
     public void installCurrentVersion() {

@@ -40,7 +40,7 @@ final class KafkaFaultScenarios {
                         testbed -> {
                             testbed.brokers().forEach(FleetComponent::kill);
                             testbed.hold(Duration.ofMinutes(5), Duration.ofSeconds(12));
-                            testbed.brokers().forEach(FleetComponent::start);
+                            testbed.startBrokers();
                             testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
                         }),
                 new Scenario(
@@ -53,7 +53,7 @@ final class KafkaFaultScenarios {
                             testbed.hold(SETTLE_TIME, SHORT_WAIT);
                             testbed.powerOff(testbed.primary());
                             testbed.hold(SETTLE_TIME, SHORT_WAIT);
-                            testbed.brokers().forEach(FleetComponent::start);
+                            testbed.startBrokers();
                             testbed.awaitSuccessorOf(testbed.primary());
                         }),
                 serviceKilled("service-killed-freezing", "during the freeze", KafkaFaultScenarios::stallElection),

@@ -2,10 +2,8 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.kafka.BrokerLaunch;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +11,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -54,14 +50,11 @@ final class KafkaOperator {
         }
     }
 
-    /// Whether every broker has completed its latest startup.
-    boolean haveBrokersStarted() {
-        return brokerDirectories().allMatch(BrokerLaunch::isReady);
-    }
-
     /// Deletes the data of all brokers, which must not be running.
     void deleteData() {
-        brokerDirectories().forEach(directory -> TestDirectories.delete(directory.resolve("data")));
+        for (int broker = 1; broker <= fleet.plan().brokers(); broker++) {
+            TestDirectories.delete(fleet.folder().broker(broker).resolve("data"));
+        }
     }
 
     /// Restores the ACLs, as `pgbaton security kafka --apply` does. Returns false if the caller should retry.
@@ -105,10 +98,6 @@ final class KafkaOperator {
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
-    }
-
-    private Stream<Path> brokerDirectories() {
-        return IntStream.rangeClosed(1, fleet.plan().brokers()).mapToObj(fleet.folder()::broker);
     }
 
     private Admin admin() {

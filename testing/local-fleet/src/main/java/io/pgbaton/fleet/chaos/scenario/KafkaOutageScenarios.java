@@ -67,8 +67,7 @@ final class KafkaOutageScenarios {
     private static void restartBrokers(OutageRun run) {
         for (FleetComponent broker : run.testbed().brokers()) {
             broker.stop();
-            broker.start();
-            run.poll(broker.name() + " to start", run.kafka()::haveBrokersStarted);
+            run.testbed().startBrokers();
             run.poll(broker.name() + " to be in sync", run.kafka()::isFullyReplicated);
         }
         run.awaitKafkaLeases();
@@ -77,7 +76,7 @@ final class KafkaOutageScenarios {
     private static void stopKafka(OutageRun run) {
         run.kill(run.testbed().brokerHosts());
         run.testbed().hold(Duration.ofMinutes(2), SHORT_OUTAGE);
-        run.testbed().brokers().forEach(FleetComponent::start);
+        run.testbed().startBrokers();
         run.awaitKafkaLeases();
     }
 
@@ -88,8 +87,7 @@ final class KafkaOutageScenarios {
             restartedServices.forEach(FleetComponent::kill);
             run.kill(run.testbed().brokerHosts());
             run.kafka().deleteData();
-            run.testbed().brokers().forEach(FleetComponent::start);
-            run.poll("the empty brokers to start", run.kafka()::haveBrokersStarted);
+            run.testbed().startBrokers();
             run.poll("the ACLs to be restored", run.kafka()::applyAcls);
             long begin = System.nanoTime();
             restartedServices.forEach(FleetComponent::start);

@@ -57,6 +57,7 @@ public final class OutageRun implements AutoCloseable {
 
     private void repair() {
         clusters.forEach(cluster -> cluster.testbed().restore());
+        fleet().awaitBrokers();
         awaitHealthy();
         clusters.forEach(cluster -> cluster.testbed().awaitWrites());
     }

@@ -136,7 +136,7 @@ final class RecoveryScenarios {
             Objects.requireNonNull(boot.get(host)).run();
             run.hold(Duration.ofMillis(random.nextInt(MAX_BOOT_STAGGER_MILLIS)));
         }
-        run.poll("the brokers to start", run.kafka()::haveBrokersStarted);
+        run.fleet().awaitBrokers();
         for (WatchedCluster cluster : run.clusters()) {
             if (recoversAutomatically(run, cluster) && lagging && cluster.equals(run.threeNodes())) {
                 checkMarker(run);

@@ -80,6 +80,7 @@ final class RotationScenarios {
                 .orElseThrow(() -> new FleetException("This fleet has no broker"));
         broker.kill();
         broker.start();
+        testbed.fleet().awaitBrokers();
         testbed.await("the failover service to become ready", testbed.failover()::isReady);
         runSecurityCommand(testbed, "rotate", "authority", "finish", "--now");
         testbed.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
