@@ -70,9 +70,10 @@ public record RejoinRecord(
             if (equals(NOTHING)) {
                 return "its WAL had not diverged";
             }
+            String count = facts.getOrDefault(TRANSACTIONS, "an unknown number of");
             return "discarded " + facts.get(BYTES) + " bytes of timeline " + facts.get("diverged_timeline") + " from "
                     + facts.get("diverged_at") + ", containing "
-                    + facts.getOrDefault(TRANSACTIONS, "an unknown number of") + " committed transactions"
+                    + count + (count.equals("1") ? " committed transaction" : " committed transactions")
                     + (facts.containsKey("discarded_kept_in")
                             ? "; the WAL is kept in " + facts.get("discarded_kept_in")
                             : "");

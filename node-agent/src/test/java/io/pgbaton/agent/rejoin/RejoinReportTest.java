@@ -64,7 +64,7 @@ class RejoinReportTest {
                 "diverged_timeline", divergence.timeline().toString(),
                 "diverged_at", divergence.fork().orElseThrow().toString(),
                 "discarded_bytes", Long.toString(divergence.bytes()),
-                "discarded_transactions", "5"));
+                "discarded_transactions", divergence.equals(FIRST) ? "5" : "1"));
     }
 
     private void rewind(Divergence divergence) {
@@ -88,6 +88,14 @@ class RejoinReportTest {
         assertThat(onlyEvent().details())
                 .contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
         assertThat(state).isEmptyDirectory();
+    }
+
+    @Test
+    void reportsOneDiscardedTransactionInTheSingular() {
+        rewind(SECOND);
+        restarted().rejoined(STANDBY, "");
+
+        assertThat(onlyEvent().details()).endsWith("containing 1 committed transaction");
     }
 
     @Test
@@ -122,7 +130,7 @@ class RejoinReportTest {
         assertThat(onlyEvent().details()).contains("100 bytes of timeline 1", "20 bytes of timeline 2");
         assertThat(onlyEvent().data())
                 .containsEntry("discarded_bytes", "120")
-                .containsEntry("discarded_transactions", "10");
+                .containsEntry("discarded_transactions", "6");
     }
 
     @Test
