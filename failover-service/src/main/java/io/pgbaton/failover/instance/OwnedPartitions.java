@@ -84,6 +84,7 @@ final class OwnedPartitions {
     /// Starts the takeover of newly assigned partitions and advances every takeover in progress.
     void advance(Set<Integer> assigned, MonotonicTime now) {
         endFenced(now);
+        order.retain(assigned);
         List<Integer> waiting = assigned.stream()
                 .filter(partition -> !owned.containsKey(partition) && mayBegin(partition, now))
                 .filter(partition -> !journal.isRecovering() || !order.mayDefer(partition, now))

@@ -38,6 +38,11 @@ final class TakeoverOrder {
                 && now.since(deferredSince.computeIfAbsent(partition, _ -> now)).compareTo(MAX_DEFERRAL) < 0;
     }
 
+    /// Forgets the deferrals of partitions that went to another instance, so that a later takeover can defer them.
+    void retain(Set<Integer> assigned) {
+        deferredSince.keySet().retainAll(assigned);
+    }
+
     /// Returns those of `waiting` whose takeover may begin. Empty partitions come last.
     List<Integer> next(List<Integer> waiting, Map<Integer, OwnedPartition> begun, MonotonicTime now) {
         deferredSince.keySet().removeAll(begun.keySet());

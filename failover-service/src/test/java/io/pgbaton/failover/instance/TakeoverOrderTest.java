@@ -6,6 +6,7 @@ import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TakeoverOrderTest {
@@ -41,6 +42,15 @@ class TakeoverOrderTest {
 
         assertThat(order.next(List.of(), Map.of(0, FENCING), later)).isEmpty();
         assertThat(order.mayDefer(0, later)).as("in the next takeover").isTrue();
+    }
+
+    @Test
+    void partitionThatWasRevokedWhileDeferredIsDeferredAgain() {
+        order.markOccupied(3);
+        assertThat(order.mayDefer(0, NOW)).isTrue();
+
+        order.retain(Set.of(3));
+        assertThat(order.mayDefer(0, NOW.plus(Duration.ofMinutes(1)))).isTrue();
     }
 
     @Test
