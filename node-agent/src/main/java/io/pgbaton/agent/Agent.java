@@ -24,6 +24,7 @@ import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.report.ChildNodes;
@@ -49,8 +50,6 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.NodeDescribed;
-import io.pgbaton.contracts.report.ParameterReport;
-import io.pgbaton.contracts.report.Readiness;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -73,6 +72,7 @@ final class Agent implements AutoCloseable {
     private final WakeUp wakeUp = new WakeUp();
     private final AgentKafka kafka;
     private final GrantClient grants;
+    private final PrimaryWatch primaryWatch;
     private final HeartbeatPublisher heartbeats;
     private final Observer observer;
     private final ServerProbes probes;
@@ -119,11 +119,18 @@ final class Agent implements AutoCloseable {
                 .pooler()
                 .map(pool -> new PgBouncerControl(pool, prepared.programs(), state.path(), decisions, this::describe));
         this.grants = new GrantClient(config, peers, leases, decisions, boot);
+        this.primaryWatch = new PrimaryWatch(
+                decisions,
+                config.timing().lease(),
+                peers,
+                view -> !leases.hasActiveGrant() && PrimaryWatch.expectsGrantRequests(view, node.id()));
         this.kafka = new AgentKafka(
                 config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
+        HeartbeatDetails details = new HeartbeatDetails(
+                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, this::condition);
         this.heartbeats = new HeartbeatPublisher(
                 config,
-                new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, new HeartbeatDetails()),
+                new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, details),
                 leases::heartbeatInterval,
                 kafka.reports());
         this.cluster = new ClusterContext(decisions, leases, heartbeats, kafka.reports(), kafka.events(), peers);
@@ -191,6 +198,7 @@ final class Agent implements AutoCloseable {
         threads.startWorker("grants", grants);
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
         threads.startObserver("speaker", activeAgent);
+        threads.startObserver("primary", primaryWatch);
         threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, decisions, grants, peers));
         started = true;
     }
@@ -263,35 +271,7 @@ final class Agent implements AutoCloseable {
         heartbeats.describe();
     }
 
-    private final class HeartbeatDetails implements HeartbeatPublisher.Details {
-        @Override
-        public @Nullable Readiness readiness() {
-            return slots.readiness();
-        }
-
-        @Override
-        public @Nullable ParameterReport parameters() {
-            return parameters.report();
-        }
-
-        @Override
-        public NodeDescribed.@Nullable Pooler pooler() {
-            return pgBouncer.map(PgBouncerControl::described).orElse(null);
-        }
-
-        @Override
-        public NodeDescribed.@Nullable Condition condition() {
-            return serverEvents.condition();
-        }
-
-        @Override
-        public boolean mayTakeOver() {
-            return activeAgent.mayTakeOver();
-        }
-
-        @Override
-        public Optional<Observer> observer() {
-            return Optional.of(observer);
-        }
+    private NodeDescribed.@Nullable Condition condition() {
+        return serverEvents.condition();
     }
 }

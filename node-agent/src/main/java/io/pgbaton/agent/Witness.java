@@ -84,7 +84,7 @@ final class Witness implements AutoCloseable {
         this.tls = config.local().credentials().map(FleetTls::new);
         PeerHttp peers = new PeerHttp(config, tls);
         leases.setActiveCheck(() -> decisions.log().view().admits(node.id(), boot));
-        this.watch = new PrimaryWatch(decisions, config.timing().lease(), peers);
+        this.watch = new PrimaryWatch(decisions, config.timing().lease(), peers, _ -> true);
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(

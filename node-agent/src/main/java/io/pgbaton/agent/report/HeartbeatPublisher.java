@@ -53,7 +53,7 @@ public final class HeartbeatPublisher implements Runnable {
 
     /// Optional details that only some agents have. Each is null if unavailable.
     public interface Details {
-        /// Returns a witness's last contact with the primary.
+        /// Returns the result of probing the primary's agent.
         default Heartbeat.@Nullable Sight sight() {
             return null;
         }

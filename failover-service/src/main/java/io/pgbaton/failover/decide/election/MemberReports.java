@@ -83,9 +83,9 @@ public record MemberReports(Situation situation, Term election) {
     private void addPeerContact(Heartbeat heartbeat, List<String> parts) {
         Heartbeat.Sight peerContact = heartbeat.sight();
         if (peerContact != null) {
-            String seen =
-                    peerContact.answeredMillisAgo() == null ? "never" : peerContact.answeredMillisAgo() + " ms earlier";
-            parts.add("last response from the agent of " + situation.name(peerContact.primary()) + ": " + seen);
+            String response = "response from the agent of " + situation.name(peerContact.primary());
+            Long age = peerContact.answeredMillisAgo();
+            parts.add(age == null ? "no " + response : "last " + response + ": " + age + " ms earlier");
         }
     }
 

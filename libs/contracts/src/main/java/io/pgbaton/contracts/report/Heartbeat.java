@@ -35,8 +35,8 @@ public record Heartbeat(
         this(cluster, node, beat, standing, server, null);
     }
 
-    /// A witness's contact with the primary: milliseconds since the agent of `primary` last responded, or null if
-    /// it never has. It is informational: the witness votes by grants and promises (rule L8).
+    /// Milliseconds since the agent of `primary` last responded to a probe, or null if it never has. A witness always
+    /// probes, and an electable standby does so while it receives no grant requests (rule F1a).
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Sight(NodeId primary, @Nullable Long answeredMillisAgo) {}
 

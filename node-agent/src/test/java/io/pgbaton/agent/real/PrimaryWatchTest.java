@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 @RealKafka
 @Tag("integration")
-class WitnessTest {
+class PrimaryWatchTest {
 
     @Test
     void witnessHasNoServerAndReportsWhetherPrimaryResponds(KafkaBroker broker) {
@@ -39,6 +39,22 @@ class WitnessTest {
             long opened = cluster.last(3).beat().sequence();
             cluster.await(3, beat -> beat.beat().sequence() > opened + 5);
             assertThat(cluster.promises(cluster.view().term().next())).isEmpty();
+        }
+    }
+
+    @Test
+    void standbyProbesThePrimaryOnlyWithoutGrantRequests(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode primary = cluster.primary(1);
+            cluster.standby(2);
+            cluster.await(2, beat -> beat.sight() == null);
+
+            // the agent of a crashed server requests no grants, but responds
+            primary.server.killPostmaster();
+            cluster.await(2, beat -> seesWithin(beat, 2_000));
+
+            primary.killAgent();
+            cluster.await(2, beat -> beat.sight() != null && !seesWithin(beat, 3_000));
         }
     }
 

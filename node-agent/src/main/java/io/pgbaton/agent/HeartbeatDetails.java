@@ -1,0 +1,63 @@
+package io.pgbaton.agent;
+
+import io.pgbaton.agent.action.PgBouncerControl;
+import io.pgbaton.agent.action.ReplicationSlots;
+import io.pgbaton.agent.health.Observer;
+import io.pgbaton.agent.parameters.ParameterSync;
+import io.pgbaton.agent.peer.ActiveAgentCheck;
+import io.pgbaton.agent.peer.PrimaryWatch;
+import io.pgbaton.agent.report.HeartbeatPublisher;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.ParameterReport;
+import io.pgbaton.contracts.report.Readiness;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The details that the agent of a server adds to its heartbeats and node descriptions.
+record HeartbeatDetails(
+        Observer serverObserver,
+        ReplicationSlots slots,
+        ParameterSync parameterSync,
+        Optional<PgBouncerControl> pgBouncer,
+        ActiveAgentCheck activeAgent,
+        PrimaryWatch primaryWatch,
+        Supplier<NodeDescribed.@Nullable Condition> currentCondition)
+        implements HeartbeatPublisher.Details {
+
+    @Override
+    public Heartbeat.@Nullable Sight sight() {
+        return primaryWatch.sight();
+    }
+
+    @Override
+    public @Nullable Readiness readiness() {
+        return slots.readiness();
+    }
+
+    @Override
+    public @Nullable ParameterReport parameters() {
+        return parameterSync.report();
+    }
+
+    @Override
+    public NodeDescribed.@Nullable Pooler pooler() {
+        return pgBouncer.map(PgBouncerControl::described).orElse(null);
+    }
+
+    @Override
+    public NodeDescribed.@Nullable Condition condition() {
+        return currentCondition.get();
+    }
+
+    @Override
+    public boolean mayTakeOver() {
+        return activeAgent.mayTakeOver();
+    }
+
+    @Override
+    public Optional<Observer> observer() {
+        return Optional.of(serverObserver);
+    }
+}
