@@ -21,13 +21,12 @@ import java.util.function.UnaryOperator;
 
 /// The reports from one cluster's nodes.
 ///
-/// `renewed` is when this service caught up with Kafka. Every lease is treated as renewed at that time, because
-/// earlier heartbeats may have been missed (rule O1). `nodes` is sorted by ID, so that every process reaches the
-/// same decision. `earlierPositions` are the WAL positions from before this instance took over.
+/// `nodes` is sorted by ID, so that every process reaches the same decision. `earlierPositions` are the WAL
+/// positions from before this instance took over.
 public record ClusterEvidence(
         List<NodeEvidence> nodes,
         Barrier barrier,
-        MonotonicTime renewed,
+        Renewal renewal,
         ClusterTraffic traffic,
         Map<NodeId, EarlierPosition> earlierPositions,
         StoredViews storedViews) {
@@ -42,18 +41,23 @@ public record ClusterEvidence(
 
     public static ClusterEvidence none(MonotonicTime renewed) {
         return new ClusterEvidence(
-                List.of(), new Barrier.None(), renewed, new ClusterTraffic(renewed, false), Map.of(), StoredViews.NONE);
+                List.of(),
+                new Barrier.None(),
+                Renewal.at(renewed),
+                new ClusterTraffic(renewed, false),
+                Map.of(),
+                StoredViews.NONE);
     }
 
     /// Restarts the silence of every node.
     public ClusterEvidence renewed(MonotonicTime now) {
-        return new ClusterEvidence(
-                nodes, new Barrier.None(), now, new ClusterTraffic(now, false), earlierPositions, storedViews);
+        return renewed(Renewal.at(now), now);
     }
 
-    /// Every heartbeat sent after `since` has been read, so a silence can have started then.
-    public ClusterEvidence readSince(MonotonicTime since) {
-        return new ClusterEvidence(nodes, barrier, since, traffic, earlierPositions, storedViews);
+    /// Restarts the silence of every node at the times of `next`.
+    public ClusterEvidence renewed(Renewal next, MonotonicTime now) {
+        return new ClusterEvidence(
+                nodes, new Barrier.None(), next, new ClusterTraffic(now, false), earlierPositions, storedViews);
     }
 
     public ClusterEvidence with(Report report, MonotonicTime now) {
@@ -67,7 +71,7 @@ public record ClusterEvidence(
     }
 
     public ClusterEvidence with(StoredViews views) {
-        return new ClusterEvidence(nodes, barrier, renewed, traffic, earlierPositions, views);
+        return new ClusterEvidence(nodes, barrier, renewal, traffic, earlierPositions, views);
     }
 
     /// Records only the WAL position of a heartbeat from before this instance took over.
@@ -78,7 +82,7 @@ public record ClusterEvidence(
         }
         Map<NodeId, EarlierPosition> more = new HashMap<>(earlierPositions);
         more.put(heartbeat.node(), new EarlierPosition(heartbeat.beat().boot(), wal));
-        return new ClusterEvidence(nodes, barrier, renewed, traffic, more, storedViews);
+        return new ClusterEvidence(nodes, barrier, renewal, traffic, more, storedViews);
     }
 
     /// Returns the last WAL position of `node` that this service has read.
@@ -134,36 +138,36 @@ public record ClusterEvidence(
         Map<NodeId, EarlierPosition> kept = new HashMap<>(earlierPositions);
         kept.entrySet()
                 .removeIf(entry -> !view.admits(entry.getKey(), entry.getValue().boot()));
-        return new ClusterEvidence(nodes, barrier, renewed, traffic, kept, storedViews);
+        return new ClusterEvidence(nodes, barrier, renewal, traffic, kept, storedViews);
     }
 
     private ClusterEvidence read(MonotonicTime now) {
-        return new ClusterEvidence(nodes, barrier, renewed, traffic.read(now), earlierPositions, storedViews);
+        return new ClusterEvidence(nodes, barrier, renewal, traffic.read(now), earlierPositions, storedViews);
     }
 
     /// A claim is treated as a heartbeat (rule L1c): it restarts the silence and voids its proof.
     public ClusterEvidence claimed(NodeId node, MonotonicTime now) {
         ClusterEvidence known = changed(node, evidence -> evidence.withClaim(now));
         return new ClusterEvidence(
-                known.nodes, barrier.afterHeartbeat(node), renewed, traffic, earlierPositions, storedViews);
+                known.nodes, barrier.afterHeartbeat(node), renewal, traffic, earlierPositions, storedViews);
     }
 
     /// Simulates a proven silence of `node` since `last`. For what-if analysis only.
     public ClusterEvidence silentSince(NodeId node, MonotonicTime last) {
         ClusterEvidence silent = changed(node, known -> known.silentSince(last));
         return new ClusterEvidence(
-                silent.nodes, new Barrier.Passed(node), last, traffic, earlierPositions, storedViews);
+                silent.nodes, new Barrier.Passed(node), Renewal.at(last), traffic, earlierPositions, storedViews);
     }
 
     /// Prepares for a heartbeat or marker that is read `lag` late, so that the delay does not count as a stall.
     public ClusterEvidence excusing(Duration lag, MonotonicTime now) {
         return traffic.wasStalled(now)
-                ? new ClusterEvidence(nodes, barrier, renewed, traffic.excusing(lag), earlierPositions, storedViews)
+                ? new ClusterEvidence(nodes, barrier, renewal, traffic.excusing(lag), earlierPositions, storedViews)
                 : this;
     }
 
     private ClusterEvidence afterStall(MonotonicTime now) {
-        return traffic.wasStalled(now) ? renewed(now) : this;
+        return traffic.wasStalled(now) ? renewed(renewal.afterStall(now), now) : this;
     }
 
     /// The service's own marker ends a stall only once. If the next marker also arrives with no other record, Kafka
@@ -174,20 +178,25 @@ public record ClusterEvidence(
         }
         if (traffic.wasStalled(now) && !traffic.ownMarker()) {
             return new ClusterEvidence(
-                    nodes, new Barrier.None(), now, traffic.readMarker(now), earlierPositions, storedViews);
+                    nodes,
+                    new Barrier.None(),
+                    renewal.afterStall(now),
+                    traffic.readMarker(now),
+                    earlierPositions,
+                    storedViews);
         }
         return new ClusterEvidence(
-                nodes, barrier.passed(), renewed, traffic.readMarker(now), earlierPositions, storedViews);
+                nodes, barrier.passed(), renewal, traffic.readMarker(now), earlierPositions, storedViews);
     }
 
     private ClusterEvidence reported(NodeId node, MonotonicTime now) {
         return new ClusterEvidence(
-                nodes, barrier.afterHeartbeat(node), renewed, traffic.read(now), earlierPositions, storedViews);
+                nodes, barrier.afterHeartbeat(node), renewal, traffic.read(now), earlierPositions, storedViews);
     }
 
     public ClusterEvidence barrierSent(NodeId silent, Marker marker, MonotonicTime now) {
         return new ClusterEvidence(
-                nodes, barrier.sent(silent, marker, now), renewed, traffic, earlierPositions, storedViews);
+                nodes, barrier.sent(silent, marker, now), renewal, traffic, earlierPositions, storedViews);
     }
 
     private ClusterEvidence changed(NodeId node, UnaryOperator<NodeEvidence> change) {
@@ -199,7 +208,7 @@ public record ClusterEvidence(
             all.add(change.apply(NodeEvidence.none(node)));
             all.sort(Comparator.comparing(NodeEvidence::node));
         }
-        return new ClusterEvidence(all, barrier, renewed, traffic, earlierPositions, storedViews);
+        return new ClusterEvidence(all, barrier, renewal, traffic, earlierPositions, storedViews);
     }
 
     public NodeEvidence of(NodeId node) {
@@ -216,11 +225,20 @@ public record ClusterEvidence(
         return -1;
     }
 
-    /// How long ago the last record of this node was read.
+    /// How long ago the last record of this node was read, or the last Kafka stall ended.
     public Duration silence(NodeId node, MonotonicTime now) {
-        return now.since(of(node).lastActivity()
-                .map(activity -> MonotonicTime.later(activity, renewed))
-                .orElse(renewed));
+        return now.since(lastActivity(node, renewal.assumed()));
+    }
+
+    /// As [#silence], but a Kafka stall is no excuse. Valid only for the primary.
+    public Duration silenceAcrossStalls(NodeId primary, MonotonicTime now) {
+        return now.since(lastActivity(primary, renewal.possible()));
+    }
+
+    private MonotonicTime lastActivity(NodeId node, MonotonicTime earliest) {
+        return of(node).lastActivity()
+                .map(activity -> MonotonicTime.later(activity, earliest))
+                .orElse(earliest);
     }
 
     /// Whether `node` has been silent for `atLeast` while heartbeats of other nodes kept arriving.

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /// The time at which the last record of a cluster was read, from any writer. A long gap in all of a cluster's
 /// records means that Kafka was unavailable or this service stalled, not that a node failed. The end of such a gap
-/// therefore renews every lease (rules F2, O1).
+/// therefore restarts the silence of every node (rule F1a).
 record ClusterTraffic(MonotonicTime last, boolean ownMarker) {
 
     /// Three heartbeats of every node at the usual interval.

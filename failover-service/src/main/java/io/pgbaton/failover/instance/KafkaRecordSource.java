@@ -16,6 +16,7 @@ import io.pgbaton.failover.kafka.VerifiedGroupMembers;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RecordSource;
+import io.pgbaton.failover.run.StallSample;
 import io.pgbaton.kafka.KafkaErrors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -181,6 +182,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         }
         if (report instanceof Heartbeat heartbeat) {
             earlier.add(partition, heartbeat);
+            here.get().stall().ifPresent(sample -> sample.count(heartbeat, record.offset()));
         }
         return Optional.empty();
     }
@@ -206,6 +208,11 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     @Override
     public Optional<MonotonicTime> heartbeatsReadSince(int partition) {
         return owned.of(partition).flatMap(OwnedPartition::liveSince);
+    }
+
+    @Override
+    public Optional<StallSample> sampleBeforeStall(int partition) {
+        return owned.of(partition).flatMap(OwnedPartition::stall);
     }
 
     @Override

@@ -22,6 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -168,14 +170,22 @@ final class OwnedPartitions {
                 TopicPartition heartbeats = LogReader.heartbeatsOf(partition);
                 long end = Objects.requireNonNull(offsets.ends().get(heartbeats));
                 long start = offsets.starts().getOrDefault(heartbeats, end);
+                Predicate<HeartbeatOffsets.Sample> inRange = one -> one.offset() >= start && one.offset() <= end;
                 Optional<HeartbeatOffsets.Sample> sample =
-                        sampled.oldest(partition, now).filter(one -> one.offset() >= start && one.offset() <= end);
+                        sampled.oldest(partition, now).filter(inRange);
+                Optional<HeartbeatOffsets.Sample> beforeStall =
+                        sampled.beforeStall(partition, now).filter(inRange);
+                // no heartbeat after a sample may be skipped
                 reader.takeOver(
                         heartbeats,
                         start,
-                        sample.map(HeartbeatOffsets.Sample::offset).orElse(end));
+                        Stream.concat(sample.stream(), beforeStall.stream())
+                                .mapToLong(HeartbeatOffsets.Sample::offset)
+                                .min()
+                                .orElse(end));
                 owned.computeIfPresent(
-                        partition, (_, ownedPartition) -> ownedPartition.listening(heartbeats, end, sample));
+                        partition,
+                        (_, ownedPartition) -> ownedPartition.listening(heartbeats, end, sample, beforeStall));
             });
         }
     }

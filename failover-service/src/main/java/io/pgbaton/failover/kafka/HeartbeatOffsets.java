@@ -30,6 +30,7 @@ public final class HeartbeatOffsets implements AutoCloseable {
     private final KafkaSettings settings;
     private final Duration span;
     private final Map<Integer, Deque<Sample>> samples = new HashMap<>();
+    private final Map<Integer, Sample> beforeStall = new HashMap<>();
     private @Nullable Admin admin;
     private MonotonicTime requested = new MonotonicTime(System.nanoTime());
 
@@ -65,10 +66,20 @@ public final class HeartbeatOffsets implements AutoCloseable {
         Deque<Sample> run = samples.computeIfAbsent(partition, _ -> new ArrayDeque<>());
         Sample last = run.peekLast();
         if (last != null && sample.offset() <= last.offset()) {
+            if (sample.offset() < last.offset()) {
+                // the log may have been truncated, which gives the sampled offsets to later heartbeats
+                samples.remove(partition);
+                beforeStall.remove(partition);
+            }
             return;
         }
         boolean stalled = last != null && sample.at().since(last.at()).compareTo(STALL) >= 0;
-        run.removeIf(older -> stalled || sample.at().since(older.at()).compareTo(span) > 0);
+        if (stalled) {
+            beforeStall.put(partition, run.getLast());
+            run.clear();
+        } else if (run.removeIf(older -> sample.at().since(older.at()).compareTo(span) > 0)) {
+            beforeStall.remove(partition);
+        }
         run.add(sample);
     }
 
@@ -77,6 +88,15 @@ public final class HeartbeatOffsets implements AutoCloseable {
         return Optional.ofNullable(samples.get(partition))
                 .filter(run -> now.since(run.getLast().at()).compareTo(STALL) < 0)
                 .map(Deque::getFirst);
+    }
+
+    /// The last sample before a stall that continues, or that ended too recently for [#oldest] to cover a lease.
+    public synchronized Optional<Sample> beforeStall(int partition, MonotonicTime now) {
+        Deque<Sample> run = samples.get(partition);
+        if (run == null || now.since(run.getLast().at()).compareTo(STALL) >= 0) {
+            return Optional.ofNullable(run).map(Deque::getLast);
+        }
+        return Optional.ofNullable(beforeStall.get(partition));
     }
 
     @Override

@@ -13,9 +13,11 @@ import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.FailoverEvent;
+import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ServiceMemory;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.evidence.Renewal;
 import io.pgbaton.failover.evidence.StoredViews;
 import java.time.Duration;
 import java.time.Instant;
@@ -177,10 +179,15 @@ final class ClusterRun {
                 state.view(), state.leaseHistory(), ClusterEvidence.none(now).with(own), requestsOnly);
     }
 
-    /// Called when this instance takes over. Request timeouts restart, and every lease is treated as renewed at
-    /// `since`, from when all heartbeats were read (rule O1). Claims from before an earlier ownership ended are
-    /// discarded.
-    synchronized void takenOver(MonotonicTime since, MonotonicTime now) {
+    /// Called when this instance takes over. Request timeouts restart, and every lease is treated as renewed at the
+    /// time from which all heartbeats were read (rule O1).
+    synchronized void takenOver(FailoverRules rules, MonotonicTime now) {
+        MonotonicTime since =
+                notBeforeRelease(source.heartbeatsReadSince(partition).orElse(now));
+        MonotonicTime possible = source.sampleBeforeStall(partition)
+                .flatMap(sample -> view().primary().map(primary -> lastRenewal(primary, sample, rules)))
+                .filter(time -> time.compareTo(since) < 0)
+                .orElse(since);
         ClusterState renewed = state().after(new FailoverEvent.CaughtUp(), now);
         ServiceMemory memory = renewed.memory();
         List<ServiceMemory.PendingRequest> waiting = memory.pendingRequests().stream()
@@ -189,10 +196,23 @@ final class ClusterRun {
         state = new ClusterState(
                 renewed.view(),
                 renewed.leaseHistory(),
-                renewed.evidence().readSince(releasedAt == null ? since : MonotonicTime.later(since, releasedAt)),
+                renewed.evidence().renewed(new Renewal(possible, since), now),
                 new ServiceMemory(memory.phaseSince(), memory.marks(), memory.facts(), waiting, memory.explained()));
         timer.reset();
         timer.changed(now);
+    }
+
+    /// A claim restarts the Kafka route, so the counted heartbeats may have extended the lease from the last one.
+    private MonotonicTime lastRenewal(NodeId primary, StallSample sample, FailoverRules rules) {
+        MonotonicTime sampled = notBeforeRelease(sample.sampledAt());
+        MonotonicTime claimed = state.evidence().of(primary).lastClaim();
+        return (claimed == null ? sampled : MonotonicTime.later(sampled, claimed))
+                .plus(sample.extension(cluster(), primary, rules.silenceTimeout()));
+    }
+
+    /// The claims from before an earlier ownership ended have been discarded.
+    private MonotonicTime notBeforeRelease(MonotonicTime time) {
+        return releasedAt == null ? time : MonotonicTime.later(time, releasedAt);
     }
 
     /// Applies a view from the decision log and returns whether it is the current one. `at` is its Kafka timestamp.

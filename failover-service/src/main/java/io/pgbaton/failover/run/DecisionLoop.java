@@ -228,8 +228,7 @@ public final class DecisionLoop {
         }
         ownershipEpoch.ifPresent(number -> {
             partitions.put(partition, new PartitionTransactions(partition, number));
-            MonotonicTime since = ports.bus().heartbeatsReadSince(partition).orElse(now);
-            of(partition).forEach(cluster -> cluster.takenOver(since, now));
+            of(partition).forEach(cluster -> cluster.takenOver(rules, now));
         });
     }
 

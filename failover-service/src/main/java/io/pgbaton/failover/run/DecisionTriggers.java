@@ -3,7 +3,6 @@ package io.pgbaton.failover.run;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
@@ -13,6 +12,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.FailoverRules;
+import io.pgbaton.failover.decide.state.PrimarySilence;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.NodeCondition;
@@ -137,17 +137,12 @@ final class DecisionTriggers {
     }
 
     static boolean isPrimarySuspected(ClusterState state, FailoverRules rules, MonotonicTime now) {
-        return primarySilence(state, now).compareTo(rules.suspicionTimeout()) >= 0;
-    }
-
-    private static Duration primarySilence(ClusterState state, MonotonicTime now) {
-        NodeId primary = state.view().reign().primary();
-        return primary == null ? Duration.ZERO : state.evidence().silence(primary, now);
+        return PrimarySilence.of(state, rules, now).compareTo(rules.suspicionTimeout()) >= 0;
     }
 
     /// Returns the time until the primary's silence must be checked. It is exact, because clients wait for it.
     static Duration untilSilenceCheck(ClusterState state, FailoverRules rules, MonotonicTime now, Duration congestion) {
-        Duration silence = primarySilence(state, now);
+        Duration silence = PrimarySilence.of(state, rules, now);
         Duration suspected = rules.suspicionTimeout().minus(silence);
         if (suspected.isPositive()) {
             return suspected;

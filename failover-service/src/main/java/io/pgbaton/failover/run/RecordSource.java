@@ -28,6 +28,11 @@ public interface RecordSource {
         return Optional.empty();
     }
 
+    /// The last sample before a Kafka stall that preceded the takeover of `partition` (rule O1).
+    default Optional<StallSample> sampleBeforeStall(int partition) {
+        return Optional.empty();
+    }
+
     /// How long the oldest unread report of `partition` has been waiting (rule O7).
     default Duration lag(int partition) {
         return Duration.ZERO;

@@ -38,4 +38,29 @@ class HeartbeatOffsetsTest {
         growing(6_400, 7_200);
         assertThat(offsets.oldest(0, at(7_300))).contains(new HeartbeatOffsets.Sample(6_400, at(6_400)));
     }
+
+    @Test
+    void keepsTheLastSampleBeforeAStallUntilLaterOnesCoverALease() {
+        growing(0, 4_000);
+        HeartbeatOffsets.Sample last = new HeartbeatOffsets.Sample(4_000, at(4_000));
+        assertThat(offsets.beforeStall(0, at(4_100))).isEmpty();
+        assertThat(offsets.beforeStall(0, at(9_000))).contains(last);
+
+        growing(14_000, 16_000);
+        assertThat(offsets.beforeStall(0, at(16_100))).contains(last);
+
+        growing(16_400, 18_000);
+        assertThat(offsets.beforeStall(0, at(18_100))).isEmpty();
+    }
+
+    @Test
+    void forgetsTheSamplesOfATruncatedLog() {
+        growing(0, 4_000);
+        growing(6_000, 6_400);
+        offsets.add(0, new HeartbeatOffsets.Sample(10, at(6_800)));
+        assertThat(offsets.oldest(0, at(6_900))).isEmpty();
+
+        growing(9_000, 9_400);
+        assertThat(offsets.beforeStall(0, at(9_500))).isEmpty();
+    }
 }

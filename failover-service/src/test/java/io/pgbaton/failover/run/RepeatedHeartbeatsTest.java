@@ -56,7 +56,7 @@ class RepeatedHeartbeatsTest {
 
     private static List<Object> facts(ClusterState state, MonotonicTime now) {
         ClusterEvidence evidence = state.evidence();
-        List<Object> facts = new ArrayList<>(List.of(evidence.renewed(), evidence.trafficUntil()));
+        List<Object> facts = new ArrayList<>(List.of(evidence.renewal(), evidence.trafficUntil()));
         for (NodeEvidence node : evidence.nodes()) {
             LastHeartbeat last = node.lastHeartbeat().orElseThrow();
             facts.add(List.of(

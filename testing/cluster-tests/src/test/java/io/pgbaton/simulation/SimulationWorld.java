@@ -111,7 +111,7 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
                 new AgentEnvironment.Self(CLUSTER, node, settings.leaseRules()),
                 new KafkaLink(scheduler, network, bus, address(node), new Program(scheduler, clock(), chance)),
                 new NodeDisk(profile(node, NodeProfile.Kind.WITNESS)),
-                mutations);
+                new AgentEnvironment.World(network, chance, mutations, this, invariants));
         witnesses.put(node, witness);
         return witness;
     }

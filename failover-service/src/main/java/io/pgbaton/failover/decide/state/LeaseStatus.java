@@ -62,7 +62,7 @@ public sealed interface LeaseStatus {
         if (neverBegan(situation, node, trusted)) {
             return new NeverBegan();
         }
-        if (evidence.silence(primary, situation.moment())
+        if (PrimarySilence.of(situation.state(), situation.rules(), situation.moment())
                         .compareTo(situation.rules().silenceTimeout())
                 < 0) {
             return new Running();

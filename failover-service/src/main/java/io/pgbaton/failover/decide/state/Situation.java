@@ -91,10 +91,12 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
         return now.readUntil().since(state.memory().phaseSince()).compareTo(atLeast) >= 0;
     }
 
-    /// Whether a heartbeat of this node was read within a lease.
+    /// Whether this node has sent a heartbeat and has been silent for less than a lease.
     public boolean isReporting(NodeId node) {
-        return of(node).lastHeartbeat().isPresent()
-                && evidence().silence(node, moment()).compareTo(rules.silenceTimeout()) < 0;
+        Duration silence = view().isPrimary(node)
+                ? PrimarySilence.of(state, rules, moment())
+                : evidence().silence(node, moment());
+        return of(node).lastHeartbeat().isPresent() && silence.compareTo(rules.silenceTimeout()) < 0;
     }
 
     /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to

@@ -290,6 +290,9 @@ public enum Drill {
         primary.boot();
     }),
     OWNER_CHANGES_LATE((cluster, _) -> new ControlPlaneDrills(cluster).ownerChangesLate()),
+    OWNER_CHANGES_AFTER_STALL((cluster, _) -> new KafkaStallDrills(cluster).ownerChangesAfterStall()),
+    PRIMARY_ZONE_LOST((cluster, _) -> new KafkaStallDrills(cluster).primaryZoneLost()),
+    PRIMARY_RECONNECTS_LAST((cluster, _) -> new KafkaStallDrills(cluster).primaryReconnectsLast()),
     PROMISES_LATE((cluster, _) -> new ElectionDrills(cluster).promisesLate()),
     SET_GROWS((cluster, _) -> new ElectionDrills(cluster).setGrows()),
     ZONE_LOST((cluster, _) -> new ControlPlaneDrills(cluster).zoneLost()),

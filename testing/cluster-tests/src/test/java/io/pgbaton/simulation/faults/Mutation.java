@@ -19,6 +19,10 @@ public enum Mutation {
     DOWN_DECIDES,
     /// F1: an election that opened before the silence was complete counts as the end of the lease.
     EARLY_ELECTION_DECIDES,
+    /// F1a: voters do not probe the primary's agent.
+    NO_PROBES,
+    /// F1a: voters report a loss of contact although the primary's agent responds.
+    PROBES_FAIL,
     /// F4: a standby that has not promised does not count as running, so the first late promise decides.
     FIRST_PROMISE_DECIDES,
     /// O4: readers accept any view as the successor of their own.
@@ -85,6 +89,8 @@ public enum Mutation {
     POSITION_NOT_CLAIMED,
     /// O1: a new owner counts a silence from a sampled offset without reading on from it.
     SAMPLE_NOT_READ,
+    /// O1: a new owner does not count the heartbeats after the sample from before a stall.
+    HEARTBEATS_NOT_COUNTED,
     /// O6: any offered view is restored at once.
     ANY_OFFER,
     /// O6: the synchronous set of a restored view counts as the only one in effect.

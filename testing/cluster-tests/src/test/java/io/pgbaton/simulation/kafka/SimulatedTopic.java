@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One partition of a topic. A record may belong to a transaction, and readers see nothing after the first open
@@ -111,6 +112,21 @@ public final class SimulatedTopic<R> {
             at--;
         }
         return at;
+    }
+
+    /// The age of the last record before the most recent gap of at least `gap`, if that gap ended within `within`
+    /// or continues.
+    public Optional<Duration> ageOfStall(Duration gap, Duration within) {
+        long now = clock.millis();
+        long next = now;
+        for (int at = stable - 1; at >= first && now - next <= within.toMillis(); at--) {
+            long written = entries.get(at).millis();
+            if (next - written >= gap.toMillis()) {
+                return Optional.of(Duration.ofMillis(now - written));
+            }
+            next = written;
+        }
+        return Optional.empty();
     }
 
     public int end() {

@@ -5,6 +5,7 @@ import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
@@ -311,12 +312,16 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         long interval = env.world().mutations().has(Mutation.SLOW_STANDBYS) && server.role() == Role.STANDBY
                 ? 2_000
                 : new HeartbeatPace(env.self().rules()).interval(server, current.lease.grants(), current.lease.now());
+        boolean probes = !current.lease.grants().isActive(current.lease.now())
+                && PrimaryWatch.expectsGrantRequests(
+                        current.log.view(), env.self().node());
         return new Heartbeat(
                 env.self().cluster(),
                 env.self().node(),
                 new Heartbeat.Beat(current.boot, current.sequence + 1, interval),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
-                server);
+                server,
+                probes ? new SimulatedPrimaryWatch(env.self().node(), env.world()).sight(current.log.view()) : null);
     }
 
     /// Sends a heartbeat immediately.

@@ -39,14 +39,16 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
     private final KafkaLink link;
     private final NodeDisk disk;
     private final Mutations mutations;
+    private final SimulatedPrimaryWatch watch;
     private final Program program;
     private @Nullable Run run;
 
-    public SimulatedWitness(AgentEnvironment.Self self, KafkaLink link, NodeDisk disk, Mutations mutations) {
+    public SimulatedWitness(AgentEnvironment.Self self, KafkaLink link, NodeDisk disk, AgentEnvironment.World world) {
         this.self = self;
         this.link = link;
         this.disk = disk;
-        this.mutations = mutations;
+        this.mutations = world.mutations();
+        this.watch = new SimulatedPrimaryWatch(self.node(), world);
         this.program = link.program();
     }
 
@@ -149,7 +151,8 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
                     self.node(),
                     new Heartbeat.Beat(boot, ++sequence, self.rules().heartbeat()),
                     new Heartbeat.Standing(standing.term(), standing.promised(), standing.fenced(), standing.view()),
-                    new Heartbeat.Server(ServerState.RUNNING, Role.WITNESS, null, null, null));
+                    new Heartbeat.Server(ServerState.RUNNING, Role.WITNESS, null, null, null),
+                    watch.sight(log.view()));
             report(heartbeat);
             return heartbeat;
         }

@@ -10,6 +10,9 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.RecordSource;
+import io.pgbaton.failover.run.StallSample;
+import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.kafka.SimulatedTopic;
@@ -56,14 +59,14 @@ final class SimulatedRecordSource implements RecordSource {
     private final Start start;
     private final Set<Decision> readEarlier;
     private Optional<MonotonicTime> readSince = Optional.empty();
+    private Optional<StallSample> stallSample = Optional.empty();
 
     /// A fetched heartbeat that the service has not processed yet.
     private record Delayed(long fetched, long due, Report report) {}
 
-    /// `decisionsEnd` was fetched after the takeover. `overtaken` lets freeze responses bypass the topic.
-    /// `sampled` is the age of the sampled heartbeat offset, or zero without one. `skips` omits reading from that
-    /// offset. `hidesLag` reports no lag.
-    record Start(int decisionsEnd, boolean overtaken, Duration sampled, boolean skips, boolean hidesLag) {}
+    /// `decisionsEnd` was fetched after the takeover. `sampled` is the age of the sampled heartbeat offset, or zero
+    /// without one. `stalled` is whether Kafka has stalled since then.
+    record Start(int decisionsEnd, Duration sampled, boolean stalled, Mutations mutations) {}
 
     /// Heartbeats are read `lag` nanoseconds late.
     SimulatedRecordSource(
@@ -88,7 +91,7 @@ final class SimulatedRecordSource implements RecordSource {
         decisions.start();
         requests.start();
         events.start();
-        if (start.overtaken()) {
+        if (start.mutations().has(Mutation.ANSWERS_OVERTAKE)) {
             kafka.onAnswer(
                     answer -> link.program().callback(() -> inject(answer)).run());
         }
@@ -122,7 +125,7 @@ final class SimulatedRecordSource implements RecordSource {
 
     @Override
     public Duration lag(int partition) {
-        return delayed.isEmpty() || start.hidesLag()
+        return delayed.isEmpty() || start.mutations().has(Mutation.LAG_IGNORED)
                 ? Duration.ZERO
                 : Duration.ofNanos(
                         link.program().clock().nanos() - delayed.getFirst().fetched());
@@ -149,13 +152,15 @@ final class SimulatedRecordSource implements RecordSource {
         if (heartbeats == null) {
             heartbeatsEnd = fetched;
             int end = fetched;
-            if (start.sampled().isPositive()) {
-                // 1% less, to allow for this host's clock drift
-                readSince = Optional.of(new MonotonicTime(
-                        link.program().clock().nanos() - start.sampled().toNanos() * 99 / 100));
-                end = start.skips()
-                        ? fetched
-                        : Math.min(fetched, link.kafka().heartbeats().offsetWithin(start.sampled()));
+            // 1% less, to allow for this host's clock drift
+            MonotonicTime sampledAt = new MonotonicTime(
+                    link.program().clock().nanos() - start.sampled().toNanos() * 99 / 100);
+            int sampled = Math.min(fetched, link.kafka().heartbeats().offsetWithin(start.sampled()));
+            if (start.stalled()) {
+                stallSample = Optional.of(countHeartbeats(sampled, fetched, sampledAt));
+            } else if (start.sampled().isPositive()) {
+                readSince = Optional.of(sampledAt);
+                end = start.mutations().has(Mutation.SAMPLE_NOT_READ) ? fetched : sampled;
             }
             TopicReader<Report> reader = new TopicReader<>(link, link.kafka().heartbeats(), end, arrived);
             heartbeats = reader;
@@ -176,6 +181,17 @@ final class SimulatedRecordSource implements RecordSource {
             injected.addAll(positions.values());
             arrived.run();
         }
+    }
+
+    private StallSample countHeartbeats(int from, int to, MonotonicTime sampledAt) {
+        StallSample sample = new StallSample(from, sampledAt);
+        SimulatedTopic<Report> all = link.kafka().heartbeats();
+        for (Report report : link.kafka().signatureFilter(all).of(all.from(from, to - from))) {
+            if (report instanceof Heartbeat heartbeat && !start.mutations().has(Mutation.HEARTBEATS_NOT_COUNTED)) {
+                sample.count(heartbeat, from);
+            }
+        }
+        return sample;
     }
 
     /// An instance that sampled offsets was standing by, and had read the older claims at that time.
@@ -202,6 +218,11 @@ final class SimulatedRecordSource implements RecordSource {
     @Override
     public Optional<MonotonicTime> heartbeatsReadSince(int partition) {
         return readSince;
+    }
+
+    @Override
+    public Optional<StallSample> sampleBeforeStall(int partition) {
+        return stallSample;
     }
 
     @Override

@@ -31,6 +31,9 @@ public final class SimulatedService {
 
     private static final long POLL = 20_000_000L;
     private static final long REQUEST_TIMEOUT = 1_500_000_000L;
+    private static final Duration SAMPLE_AGE = Duration.ofMillis(3_600);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(400);
+    private static final Duration STALL = Duration.ofMillis(1_600);
 
     private final String name;
     private final KafkaLink link;
@@ -117,14 +120,15 @@ public final class SimulatedService {
     private record Takeover(int epoch, int decisionsEnd) {}
 
     private void begin(Takeover taken, int number) {
+        Optional<Duration> stall =
+                link.kafka().heartbeats().ageOfStall(STALL, SAMPLE_AGE).map(SAMPLE_INTERVAL::plus);
         SimulatedRecordSource reading = new SimulatedRecordSource(
                 link,
                 new SimulatedRecordSource.Start(
                         taken.decisionsEnd(),
-                        mutations.has(Mutation.ANSWERS_OVERTAKE),
-                        taken.epoch() % 2 == 0 ? Duration.ofMillis(3_600) : Duration.ZERO,
-                        mutations.has(Mutation.SAMPLE_NOT_READ),
-                        mutations.has(Mutation.LAG_IGNORED)),
+                        stall.orElse(taken.epoch() % 2 == 0 ? SAMPLE_AGE : Duration.ZERO),
+                        stall.isPresent(),
+                        mutations),
                 () -> lag,
                 wallClock,
                 this::wake);

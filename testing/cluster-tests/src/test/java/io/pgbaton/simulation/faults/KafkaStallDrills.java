@@ -1,0 +1,82 @@
+package io.pgbaton.simulation.faults;
+
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.simulation.SimulatedCluster;
+import io.pgbaton.simulation.SimulatedHost;
+import io.pgbaton.simulation.Violation;
+import io.pgbaton.simulation.runtime.SeededRandom;
+import io.pgbaton.simulation.service.SimulatedService;
+import java.time.Duration;
+import java.util.List;
+
+/// The drills for a primary that is silent after a Kafka stall (rules F1a, O1).
+final class KafkaStallDrills {
+
+    private final SimulatedCluster cluster;
+    private final SeededRandom chance;
+    private final Faults faults;
+    private final CorrelatedFaults correlated;
+    private final SimulatedHost primary;
+
+    KafkaStallDrills(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.chance = cluster.chance();
+        this.faults = new Faults(cluster, List.of());
+        this.correlated = new CorrelatedFaults(cluster, faults);
+        this.primary = cluster.host(cluster.primary());
+    }
+
+    /// The primary's zone is lost, with or without the owning service. The election must not wait another lease
+    /// after Kafka has recovered.
+    void primaryZoneLost() {
+        cluster.run(Duration.ofSeconds(4));
+        Term term = cluster.view().term();
+        long stall = chance.millis(8_000, 12_000);
+        primary.powerOff();
+        correlated.stallKafka(stall);
+        if (chance.percent(50)) {
+            restartServices();
+        }
+        cluster.run(Duration.ofNanos(stall));
+        if (!cluster.reaches(_ -> cluster.view().term().isAbove(term), Duration.ofMillis(2_700))) {
+            throw new Violation("F1a: the election waited for a primary that no voter could reach");
+        }
+        cluster.run(Duration.ofSeconds(5));
+        primary.boot();
+    }
+
+    /// The server crashes during a stall, and its agent is the last to reconnect. The election must wait for that
+    /// agent, which has the WAL tail.
+    void primaryReconnectsLast() {
+        cluster.run(Duration.ofSeconds(4));
+        long stall = chance.millis(8_000, 12_000);
+        long version = cluster.view().version();
+        correlated.stallKafka(stall);
+        faults.cutFromKafka(primary);
+        primary.server().kill();
+        cluster.run(Duration.ofNanos(stall));
+        if (cluster.reaches(_ -> cluster.view().version() > version, Duration.ofSeconds(2))) {
+            throw new Violation("F1a: the election did not wait for a primary whose agent responds");
+        }
+    }
+
+    /// The primary has only the Kafka route, which outlasts a short stall. It loses that route just before another
+    /// service takes over.
+    void ownerChangesAfterStall() {
+        faults.cutFromPeers(primary);
+        cluster.run(Duration.ofNanos(chance.millis(3_200, 4_000)));
+        long stall = chance.millis(1_600, 1_800);
+        correlated.stallKafka(stall);
+        cluster.run(Duration.ofNanos(stall + chance.millis(600, 1_500)));
+        faults.cutFromKafka(primary);
+        restartServices();
+        cluster.run(Duration.ofSeconds(8));
+    }
+
+    private void restartServices() {
+        for (SimulatedService service : cluster.services().members()) {
+            service.restart();
+            cluster.services().start(service);
+        }
+    }
+}
