@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -178,7 +179,7 @@ class SilenceAfterStallTest {
         report(third, lost, 20);
     }
 
-    private void report(ScriptedAgent agent, Heartbeat.Sight sight, int time) {
+    private void report(ScriptedAgent agent, Heartbeat.@Nullable Sight sight, int time) {
         Heartbeat beat = agent.beat();
         run.read(
                 new FailoverEvent.ReportRead(
