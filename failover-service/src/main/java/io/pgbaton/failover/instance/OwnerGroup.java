@@ -92,7 +92,11 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         // another consumer reads these records, together with the decisions
         consumer.pause(partitions);
-        partitions.forEach(partition -> assigned.add(partition.partition()));
+        for (TopicPartition partition : partitions) {
+            // without a position, the consumer would connect to the partition's leader to look one up
+            consumer.seek(partition, 0);
+            assigned.add(partition.partition());
+        }
         retained.clear();
         joined = true;
         lastResponse = System.nanoTime();

@@ -100,6 +100,9 @@ public record KafkaSettings(KafkaEndpoint bus, int partitions, OptionalInt repli
                 ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
                 List.of(CooperativeStickyAssignor.class.getName()));
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
+        // the group leader blocks until a due metadata update completes, so a frequent one could reach a silent
+        // broker and make the leader miss the rebalance timeout
+        settings.remove(ConsumerConfig.METADATA_MAX_AGE_CONFIG);
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, leaseMillis);
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, leaseMillis);
         return settings;
