@@ -176,6 +176,18 @@ class DecisionExplanationTest {
     }
 
     @Test
+    void explainsWitnessResponseAsPromise() {
+        World world = World.ofNodes(3);
+        world.get(3).ignoresCommands = true;
+        crash(world);
+        world.runUntil(() -> world.phase() instanceof Phase.Freezing, LATER);
+        world.read(FreezeAnswer.ofWitness(world.cluster, new NodeId(3), new Term(2), null));
+        assertThat(world.runUntil(() -> world.isSteady(2), LATER)).isTrue();
+
+        assertThat(explanation(world).evidence().get(2).says()).endsWith(", promised term 2");
+    }
+
+    @Test
     void explainsFailoverBlockedByPause() {
         World world = World.ofNodes(3);
         world.submit(new Request.Pause("maintenance", null));

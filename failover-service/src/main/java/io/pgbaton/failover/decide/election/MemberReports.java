@@ -91,10 +91,11 @@ public record MemberReports(Situation situation, Term election) {
 
     private static String answer(FreezeAnswer answer) {
         FreezeAnswer.Position position = answer.position();
-        if (position == null) {
+        if (position == null && answer.aliveMillis() != null) {
             return "still in contact with the primary (" + answer.aliveMillis() + " ms earlier)";
         }
-        String promised = "promised term " + answer.term() + " at " + position.furthest();
+        // a witness has no position, and responds only after it has promised
+        String promised = "promised term " + answer.term() + (position == null ? "" : " at " + position.furthest());
         return answer.refused() == null
                 ? promised
                 : promised + ", rejected by its validation command: " + answer.refused();
