@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The program behind `./bench simulate`. It runs random walks, or measures how quickly each missing rule is
 /// detected.
@@ -152,8 +151,7 @@ public final class Simulate {
 
     private int find() {
         int missed = 0;
-        for (MutationCase mutation : Stream.concat(MutationCase.ALL.stream(), MutationCase.SLOW.stream())
-                .toList()) {
+        for (MutationCase mutation : MutationCase.ALL) {
             long startNanos = System.nanoTime();
             Optional<RandomWalk.Outcome> found = new MutationSearch(mutation).find();
             double seconds = (System.nanoTime() - startNanos) / 1e9;

@@ -10,7 +10,6 @@ import io.pgbaton.simulation.Violation;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
-import io.pgbaton.simulation.service.SimulatedService;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -267,28 +266,7 @@ public enum Drill {
         cluster.network().heal();
         primary.boot();
     }),
-    /// The partition's owner is suspended while it writes its choice. The next owner chooses another node, and then
-    /// the first owner resumes.
-    OWNER_STANDS((cluster, chance) -> {
-        SimulatedHost primary = cluster.host(cluster.primary());
-        boolean[] done = {false};
-        cluster.invariants().stepHook((_, step) -> {
-            if (!done[0] && step.getClass().getSimpleName().equals("Promise")) {
-                done[0] = true;
-                cluster.scheduler().after(chance.between(3_000_000, 40_000_000), () -> suspendOwner(cluster));
-            }
-        });
-        primary.powerOff();
-        cluster.run(millis(chance, 3_600, 3_900));
-        SimulatedHost first = others(cluster, primary).getFirst();
-        first.powerOff();
-        cluster.run(millis(chance, 5_000, 9_000));
-        first.boot();
-        cluster.run(millis(chance, 100, 2_000));
-        cluster.services().members().forEach(service -> service.link().program().resume());
-        cluster.run(millis(chance, 500, 4_000));
-        primary.boot();
-    }),
+    OWNER_STANDS((cluster, _) -> new ElectionDrills(cluster).ownerSuspended()),
     OWNER_CHANGES_LATE((cluster, _) -> new ControlPlaneDrills(cluster).ownerChangesLate()),
     OWNER_CHANGES_AFTER_STALL((cluster, _) -> new KafkaStallDrills(cluster).ownerChangesAfterStall()),
     PRIMARY_ZONE_LOST((cluster, _) -> new KafkaStallDrills(cluster).primaryZoneLost()),
@@ -358,13 +336,6 @@ public enum Drill {
     /// Acknowledgments arrive in time to renew the lease, but news of another primary arrives too late to help.
     private static void delayKafkaResponses(SimulatedCluster cluster, SimulatedHost primary) {
         cluster.network().slow(SimulatedKafka.ADDRESS, primary.address(), 1_700_000_000L);
-    }
-
-    private static void suspendOwner(SimulatedCluster cluster) {
-        cluster.services().members().stream()
-                .filter(SimulatedService::owns)
-                .findFirst()
-                .ifPresent(owner -> owner.link().program().stop());
     }
 
     private static Duration millis(SeededRandom chance, long min, long max) {

@@ -6,10 +6,12 @@ import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.Violation;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
+import io.pgbaton.simulation.runtime.Program;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
-/// The drills for the choice of a candidate (rules F4, F5). Each adds a standby to the cluster.
+/// The drills for the choice of a candidate (rules F4, F5, O4). Each adds a standby to the cluster.
 final class ElectionDrills {
 
     private static final Duration LONG = Duration.ofSeconds(90);
@@ -25,6 +27,31 @@ final class ElectionDrills {
         this.others = cluster.hosts().stream().filter(host -> host != primary).toList();
         this.added = cluster.addStandby();
         cluster.runUntilAllStreaming();
+    }
+
+    /// The partition's owner is suspended before it writes its choice, and the chosen node is lost. If there is a
+    /// second service, it chooses another node for the same term. The first owner then resumes.
+    void ownerSuspended() {
+        List<Program> services = cluster.services().members().stream()
+                .map(service -> service.link().program())
+                .toList();
+        List<SimulatedHost> chosen = new ArrayList<>();
+        cluster.services().members().forEach(one -> one.suspendAtPromotion(node -> chosen.add(cluster.host(node))));
+        primary.powerOff();
+        cluster.runUntil(_ -> !chosen.isEmpty(), LONG);
+        chosen.getFirst().powerOff();
+        // the next owner must take over too late to read the lost node's promise
+        List<Program> waiting = services.stream().filter(Program::isRunning).toList();
+        waiting.forEach(Program::stop);
+        run(5_000, 6_000);
+        waiting.forEach(Program::resume);
+        // with two voters lost, the election may wait for the grace period
+        run(40_000, 45_000);
+        chosen.getFirst().boot();
+        run(100, 2_000);
+        services.forEach(Program::resume);
+        run(500, 4_000);
+        primary.boot();
     }
 
     /// The primary crashes and releases its lease, so one promise is enough. All standbys respond after the election

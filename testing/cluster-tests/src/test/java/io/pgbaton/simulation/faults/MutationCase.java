@@ -75,13 +75,10 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.STOP_ASSUMED), Optional.of(Drill.SITE_CUT_OFF), 10),
             new MutationCase(Set.of(Mutation.ANY_AGENT), Optional.of(Drill.SECOND_AGENT), 5),
             new MutationCase(Set.of(Mutation.FIRST_AGENT_KEPT), Optional.of(Drill.SECOND_AGENT_DURING_RESTORE), 10),
+            new MutationCase(Set.of(Mutation.NO_FIRST_WINS), Optional.of(Drill.OWNER_STANDS), 30),
             new MutationCase(Set.of(Mutation.ANY_PLACE), Optional.of(Drill.MISPLACED_RECORDS), 5),
             new MutationCase(Set.of(Mutation.ANY_SIGNER), Optional.of(Drill.STRANGER_WRITES), 5),
             new MutationCase(Set.of(Mutation.ANY_CONNECTION), Optional.of(Drill.SLEEPS_BEFORE_THE_CALL), 150));
-
-    /// The cases that need many seeds, which only `./bench simulate --mutations` runs.
-    public static final List<MutationCase> SLOW =
-            List.of(new MutationCase(Set.of(Mutation.NO_FIRST_WINS), Optional.of(Drill.OWNER_STANDS), 1000));
 
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.pgbaton.simulation.service;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.run.Journal;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.kafka.Transaction;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Writes one owner's decisions. Each batch is a transaction of three steps, any of which may be the last: begin
 /// with the records, commit, and receive the response.
@@ -23,6 +26,7 @@ final class SimulatedJournal implements Journal {
     private int epoch;
     private int batches;
     private int settled;
+    private @Nullable Consumer<NodeId> onSuspended;
 
     /// Called when another service has taken over the partition.
     interface Fenced {
@@ -33,6 +37,10 @@ final class SimulatedJournal implements Journal {
         this.link = link;
         this.epoch = epoch;
         this.fenced = fenced;
+    }
+
+    void suspendAtPromotion(Consumer<NodeId> chosen) {
+        onSuspended = chosen;
     }
 
     /// The broker's response to the records of a transaction. `transaction` is empty if the producer was fenced.
@@ -47,6 +55,13 @@ final class SimulatedJournal implements Journal {
             decisions.addAll(entry.decisions());
             events.addAll(entry.events());
         });
+        for (Decision decision : decisions) {
+            if (onSuspended != null && decision instanceof Decision.Promote promote) {
+                link.program().stop();
+                onSuspended.accept(promote.node());
+                onSuspended = null;
+            }
+        }
         link.program()
                 .then(() -> link.deliver(
                         () -> new Begun(Optional.ofNullable(link.kafka().begin(epoch, decisions))),

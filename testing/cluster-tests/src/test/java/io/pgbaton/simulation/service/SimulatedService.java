@@ -3,6 +3,7 @@ package io.pgbaton.simulation.service;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class SimulatedService {
     private long lag;
     private int ownership;
     private int poll;
+    private @Nullable SimulatedJournal journal;
     private boolean waits;
     private long lastTurn;
 
@@ -74,6 +77,13 @@ public final class SimulatedService {
     /// Delays the reading of heartbeats by this much.
     public void lag(long nanos) {
         lag = nanos;
+    }
+
+    /// Suspends the owner after it has chosen the next primary, and before it writes that choice.
+    public void suspendAtPromotion(Consumer<NodeId> chosen) {
+        if (journal != null) {
+            journal.suspendAtPromotion(chosen);
+        }
     }
 
     /// Puts a marker for another cluster of the partition into the backlog, to be read after `nanos`.
@@ -133,13 +143,10 @@ public final class SimulatedService {
                 wallClock,
                 this::wake);
         source = reading;
+        journal = new SimulatedJournal(link, taken.epoch(), () -> fenced(number));
         loop = new DecisionLoop(
                 rules,
-                new DecisionLoop.Ports(
-                        reading,
-                        new SimulatedJournal(link, taken.epoch(), () -> fenced(number)),
-                        new Sender(number),
-                        new NoMeters()),
+                new DecisionLoop.Ports(reading, journal, new Sender(number), new NoMeters()),
                 new DecisionLoop.ReadModels(new RequestLedger(), new ExplanationStore()));
         loop.remember(recalled);
         recalled = List.of();
