@@ -4,6 +4,7 @@ import io.pgbaton.agent.concurrent.Pause;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
@@ -128,12 +129,26 @@ public final class ServerProcesses {
     /// Waits until a killed postmaster has been reaped. While the zombie exists, `postmaster.pid` and the socket
     /// lock file make PostgreSQL refuse to start. Returns false on timeout.
     public boolean awaitReaped(Duration timeout) {
-        return Pause.until(() -> directory.postmaster().filter(this::isZombie).isEmpty(), timeout, 20);
+        return Pause.until(() -> !hasUnreapedPostmaster(), timeout, 20);
     }
 
-    private boolean isZombie(DataDirectory.Postmaster pidFile) {
-        Path process = PROC.resolve(Long.toString(pidFile.pid()));
-        return Files.exists(process) && stateOf(process) == 'Z';
+    private boolean hasUnreapedPostmaster() {
+        return directory
+                .postmaster()
+                .filter(pidFile -> isExiting(PROC.resolve(Long.toString(pidFile.pid()))))
+                .isPresent();
+    }
+
+    /// Whether the process is a zombie or is about to become one. It loses its working directory first, and [#kill]
+    /// returns at that point.
+    static boolean isExiting(Path process) {
+        try {
+            Path _ = Files.readSymbolicLink(process.resolve("cwd"));
+            return false;
+        } catch (IOException e) {
+            // Any other error means that the process belongs to another user.
+            return (e instanceof NoSuchFileException || stateOf(process) == 'Z') && Files.exists(process);
+        }
     }
 
     private List<Long> pids(@Nullable Object relocatedDirectory) {
