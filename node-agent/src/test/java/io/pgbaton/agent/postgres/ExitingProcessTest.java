@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A real process cannot be held in the middle of its exit, so a directory stands in for its entry in `/proc`.
+/// A test cannot suspend a process while it exits, so a temporary directory simulates its entry in `/proc`.
 class ExitingProcessTest {
 
     @Test
