@@ -227,18 +227,14 @@ public record ClusterEvidence(
 
     /// How long ago the last record of this node was read, or the last Kafka stall ended.
     public Duration silence(NodeId node, MonotonicTime now) {
-        return now.since(lastActivity(node, renewal.assumed()));
+        return now.since(of(node).lastActivity()
+                .map(activity -> MonotonicTime.later(activity, renewal.assumed()))
+                .orElse(renewal.assumed()));
     }
 
     /// As [#silence], but a Kafka stall is no excuse. Valid only for the primary.
-    public Duration silenceAcrossStalls(NodeId primary, MonotonicTime now) {
-        return now.since(lastActivity(primary, renewal.possible()));
-    }
-
-    private MonotonicTime lastActivity(NodeId node, MonotonicTime earliest) {
-        return of(node).lastActivity()
-                .map(activity -> MonotonicTime.later(activity, earliest))
-                .orElse(earliest);
+    public Duration silenceAcrossStalls(NodeId primary, Duration lease, MonotonicTime now) {
+        return now.since(of(primary).lastPossibleRenewal(renewal.possible(), lease));
     }
 
     /// Whether `node` has been silent for `atLeast` while heartbeats of other nodes kept arriving.

@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's latest heartbeat, the time at which it was read, and how long the node has been in that condition.
 /// `wal` is the last position that the node reported, since a stopped server reports none.
+/// Every other heartbeat that this service has read from the node was sent before `earlierSentBy`, which is null if
+/// there is none.
 public record LastHeartbeat(
         Heartbeat heartbeat,
         MonotonicTime at,
         NodeCondition condition,
         MonotonicTime since,
         Heartbeat.@Nullable Wal wal,
-        WriteHistory writes) {
+        WriteHistory writes,
+        @Nullable MonotonicTime earlierSentBy) {
 
     /// Far above any `hang_timeout`. Larger values are clamped to prevent an overflow.
     private static final long MAX_WAIT_MILLIS = 3_600_000;
@@ -27,7 +30,8 @@ public record LastHeartbeat(
                 NodeCondition.of(heartbeat),
                 now,
                 heartbeat.server().wal(),
-                WriteHistory.first(now));
+                WriteHistory.first(now),
+                null);
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
@@ -39,12 +43,13 @@ public record LastHeartbeat(
                 NodeCondition.of(next),
                 hasConditionOf(next) ? since : now,
                 reported == null ? wal : reported,
-                writes.then(heartbeat, next, now));
+                writes.then(heartbeat, next, now),
+                at);
     }
 
     LastHeartbeat repeated(Heartbeat next, long onTime, MonotonicTime now) {
         return new LastHeartbeat(
-                next, now, condition, since, next.server().wal(), writes.repeated(heartbeat, next, onTime, now));
+                next, now, condition, since, next.server().wal(), writes.repeated(heartbeat, next, onTime, now), now);
     }
 
     /// Whether `next` reports the same condition and upstream.
@@ -54,12 +59,12 @@ public record LastHeartbeat(
 
     /// Uses the position `before` if this heartbeat has none.
     LastHeartbeat withFallbackPosition(Heartbeat.@Nullable Wal before) {
-        return wal == null ? new LastHeartbeat(heartbeat, at, condition, since, before, writes) : this;
+        return wal == null ? new LastHeartbeat(heartbeat, at, condition, since, before, writes, earlierSentBy) : this;
     }
 
     /// Restarts the node's silence without changing its reported state.
     LastHeartbeat readAgainAt(MonotonicTime now) {
-        return new LastHeartbeat(heartbeat, now, condition, since, wal, writes);
+        return new LastHeartbeat(heartbeat, now, condition, since, wal, writes, now);
     }
 
     /// How long the node has been in this condition, according to its heartbeats.

@@ -35,7 +35,9 @@ public record NodeEvidence(
 
     NodeEvidence with(Heartbeat heartbeat, MonotonicTime now) {
         if (latest != null && isOlder(heartbeat, latest.heartbeat())) {
-            return this;
+            // it may have extended the lease before the latest one was acknowledged (rule F1a)
+            return new NodeEvidence(
+                    node, latest.readAgainAt(latest.at()), description, lastAnswer, boots, lastClaim, secondAgent);
         }
         if (latest != null && boots.isLate(heartbeat.beat().boot(), now)) {
             return new NodeEvidence(
@@ -103,7 +105,7 @@ public record NodeEvidence(
         if (secondAgent == null || secondAgent.heartbeat() == null) {
             return this;
         }
-        LastHeartbeat first = LastHeartbeat.first(secondAgent.heartbeat(), now);
+        LastHeartbeat first = LastHeartbeat.first(secondAgent.heartbeat(), now).readAgainAt(now);
         LastHeartbeat lastHeartbeat = latest == null ? first : first.withFallbackPosition(latest.wal());
         return new NodeEvidence(
                 node, lastHeartbeat, secondAgent.description(), null, BootHistory.NONE, lastClaim, null);
@@ -132,6 +134,19 @@ public record NodeEvidence(
         return beat.isPresent() && claim.isPresent()
                 ? Optional.of(MonotonicTime.later(beat.get(), claim.get()))
                 : beat.or(() -> claim);
+    }
+
+    /// The last time at which this node can have sent a renewal of its lease. `unread` is that time for the records
+    /// that this service has not read. A heartbeat renews only a valid route (rule L1), so the latest one adds at
+    /// most `lease`, however late Kafka delivered it.
+    MonotonicTime lastPossibleRenewal(MonotonicTime unread, Duration lease) {
+        MonotonicTime claimed = lastClaim == null ? unread : MonotonicTime.later(unread, lastClaim);
+        if (latest == null) {
+            return claimed;
+        }
+        MonotonicTime earlier = latest.earlierSentBy();
+        MonotonicTime expiry = (earlier == null ? claimed : MonotonicTime.later(claimed, earlier)).plus(lease);
+        return expiry.compareTo(latest.at()) < 0 ? expiry : MonotonicTime.later(claimed, latest.at());
     }
 
     NodeEvidence with(FreezeAnswer answer, MonotonicTime now) {

@@ -8,6 +8,7 @@ import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
+import io.pgbaton.failover.script.World;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.kafka.KafkaEndpoint;
@@ -84,7 +85,8 @@ class TakeoverAfterStallTest {
         ClusterEvidence evidence = takeOver();
 
         MonotonicTime now = now();
-        assertThat(evidence.silenceAcrossStalls(primary.node, now)).isLessThan(now.since(sent));
+        assertThat(evidence.silenceAcrossStalls(primary.node, World.RULES.silenceTimeout(), now))
+                .isLessThan(now.since(sent));
     }
 
     private ClusterEvidence takeOver() {

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rules F1a and O1. Kafka stalls from second 1 to second 20.
 class SilenceAfterStallTest {
@@ -166,6 +168,44 @@ class SilenceAfterStallTest {
         sample.count(primary.beat(), 100);
         takeOver();
         assertThat(silenceAt(21)).isEqualTo(Duration.ofSeconds(10).minus(LEASE));
+    }
+
+    @Test
+    void heartbeatThatKafkaHeldBackAddsAtMostOneLease() {
+        report(primary, null, 1);
+        report(primary, null, 20);
+        assertThat(silenceAt(20)).isZero();
+
+        loseContact();
+        assertThat(silenceAt(21)).isEqualTo(Duration.ofSeconds(20).minus(LEASE));
+    }
+
+    @Test
+    void heartbeatThatKafkaHeldBackAddsToThoseCountedInATakeover() {
+        sample.count(primary.beat(), 100);
+        takeOver();
+        report(primary, null, 20);
+        assertThat(silenceAt(21)).isEqualTo(Duration.ofSeconds(20).minus(LEASE.multipliedBy(2)));
+    }
+
+    @Test
+    void heartbeatThatKafkaHeldBackCanExtendAClaim() {
+        report(primary, null, 1);
+        Decision.Claim claim = new Decision.Claim(ORDERS, 1, new Term(1), primary.node, "nonce", null);
+        run.read(new FailoverEvent.DecisionRead(claim), at(18));
+        report(primary, null, 20);
+        loseContact();
+        assertThat(silenceAt(21)).hasSeconds(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void secondHeartbeatAfterTheStallRestartsTheSilence(boolean reordered) {
+        report(primary, null, 1);
+        List<Heartbeat> sent = List.of(primary.beat(), primary.beat());
+        (reordered ? sent.reversed() : sent).forEach(each -> run.read(new FailoverEvent.ReportRead(each), at(20)));
+        loseContact();
+        assertThat(silenceAt(21)).hasSeconds(1);
     }
 
     private void takeOver() {

@@ -21,7 +21,7 @@ public final class PrimarySilence {
             return Duration.ZERO;
         }
         Duration excused = state.evidence().silence(primary, now);
-        Duration actual = state.evidence().silenceAcrossStalls(primary, now);
+        Duration actual = state.evidence().silenceAcrossStalls(primary, rules.silenceTimeout(), now);
         return actual.compareTo(excused) > 0 && isIsolated(state, primary, rules) ? actual : excused;
     }
 

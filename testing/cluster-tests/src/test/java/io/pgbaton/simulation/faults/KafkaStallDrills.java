@@ -1,6 +1,7 @@
 package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.Violation;
@@ -27,17 +28,23 @@ final class KafkaStallDrills {
     }
 
     /// The primary's zone is lost, with or without the owning service. The election must not wait another lease
-    /// after Kafka has recovered.
-    void primaryZoneLost() {
+    /// after Kafka has recovered. If `heldBack` is true, Kafka commits the primary's last heartbeat only then.
+    void primaryZoneLost(boolean heldBack) {
         cluster.run(Duration.ofSeconds(4));
         Term term = cluster.view().term();
-        long stall = chance.millis(8_000, 12_000);
+        long stall = chance.millis(heldBack ? 11_000 : 8_000, 12_000);
         primary.powerOff();
         correlated.stallKafka(stall);
         if (chance.percent(50)) {
             restartServices();
         }
         cluster.run(Duration.ofNanos(stall));
+        if (heldBack) {
+            Heartbeat last = lastHeartbeat();
+            Heartbeat.Beat next = new Heartbeat.Beat(
+                    last.beat().boot(), last.beat().sequence() + 1, last.beat().intervalMillis());
+            cluster.kafka().append(new Heartbeat(last.cluster(), last.node(), next, last.standing(), last.server()));
+        }
         if (!cluster.reaches(_ -> cluster.view().term().isAbove(term), Duration.ofMillis(2_700))) {
             throw new Violation("F1a: the election waited for a primary that no voter could reach");
         }
@@ -71,6 +78,26 @@ final class KafkaStallDrills {
         faults.cutFromKafka(primary);
         restartServices();
         cluster.run(Duration.ofSeconds(8));
+    }
+
+    /// The primary has only the Kafka route. It renews that route once after a short stall, and then loses it.
+    void renewsOnceAfterStall() {
+        faults.cutFromPeers(primary);
+        cluster.run(Duration.ofNanos(chance.millis(3_200, 4_000)));
+        long stall = chance.millis(1_600, 1_800);
+        correlated.stallKafka(stall);
+        cluster.run(Duration.ofNanos(stall + chance.millis(20, 60)));
+        faults.cutFromKafka(primary);
+        cluster.run(Duration.ofSeconds(8));
+    }
+
+    private Heartbeat lastHeartbeat() {
+        return cluster.kafka().heartbeats().from(0, Integer.MAX_VALUE).records().stream()
+                .filter(Heartbeat.class::isInstance)
+                .map(Heartbeat.class::cast)
+                .filter(heartbeat -> cluster.view().isPrimary(heartbeat.node()))
+                .toList()
+                .getLast();
     }
 
     private void restartServices() {

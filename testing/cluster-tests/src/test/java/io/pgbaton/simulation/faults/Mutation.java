@@ -23,6 +23,10 @@ public enum Mutation {
     NO_PROBES,
     /// F1a: voters report a loss of contact although the primary's agent responds.
     PROBES_FAIL,
+    /// F1a: the primary's first heartbeat after a stall restarts the wait, as a second one does.
+    LATE_HEARTBEAT_RESTARTS,
+    /// F1a: the primary's first heartbeat after a stall adds nothing to its lease.
+    LATE_HEARTBEAT_IGNORED,
     /// F4: a standby that has not promised does not count as running, so the first late promise decides.
     FIRST_PROMISE_DECIDES,
     /// O4: readers accept any view as the successor of their own.

@@ -60,6 +60,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.TAIL_OPTIONAL), Optional.of(Drill.DETACHED_DURING_SWITCHOVER), 20),
             new MutationCase(Set.of(Mutation.SAMPLE_NOT_READ), Optional.of(Drill.OWNER_CHANGES_LATE), 10),
             new MutationCase(Set.of(Mutation.HEARTBEATS_NOT_COUNTED), Optional.of(Drill.OWNER_CHANGES_AFTER_STALL), 10),
+            new MutationCase(Set.of(Mutation.LATE_HEARTBEAT_RESTARTS), Optional.of(Drill.HEARTBEAT_HELD_BACK), 10),
+            new MutationCase(Set.of(Mutation.LATE_HEARTBEAT_IGNORED), Optional.of(Drill.RENEWS_ONCE_AFTER_STALL), 10),
             new MutationCase(Set.of(Mutation.NO_PROBES), Optional.of(Drill.PRIMARY_ZONE_LOST), 5),
             new MutationCase(Set.of(Mutation.PROBES_FAIL), Optional.of(Drill.PRIMARY_RECONNECTS_LAST), 5),
             new MutationCase(Set.of(Mutation.STOP_ASSUMED), Optional.of(Drill.REGISTERED_WHILE_CUT_OFF), 5),

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
@@ -207,9 +208,28 @@ public final class SimulatedService {
         }
         MonotonicTime moment = new MonotonicTime(nanos);
         SimulatedRecordSource reading = Objects.requireNonNull(source);
-        inbound.forEach(each -> run.read(asRead(run, each), reading.readAt(each, moment)));
+        inbound.forEach(each -> read(run, asRead(run, each), reading.readAt(each, moment)));
         run.turn(new DecisionTime(moment, wallClock.get()));
         pollAgain(number);
+    }
+
+    private void read(DecisionLoop run, Inbound inbound, MonotonicTime at) {
+        if (mutations.has(Mutation.LATE_HEARTBEAT_IGNORED) && isLateHeartbeat(run, inbound, at)) {
+            return;
+        }
+        if (mutations.has(Mutation.LATE_HEARTBEAT_RESTARTS) && isLateHeartbeat(run, inbound, at)) {
+            run.read(inbound, at);
+        }
+        run.read(inbound, at);
+    }
+
+    private static boolean isLateHeartbeat(DecisionLoop run, Inbound inbound, MonotonicTime at) {
+        return inbound instanceof Inbound.ReportIn(int _, Heartbeat heartbeat)
+                && run.stateOf(heartbeat.cluster())
+                        .filter(state -> state.view().isPrimary(heartbeat.node()))
+                        .flatMap(state -> state.evidence().of(heartbeat.node()).lastHeartbeat())
+                        .filter(last -> at.since(last.at()).compareTo(STALL) >= 0)
+                        .isPresent();
     }
 
     private ClusterView viewOf(DecisionLoop run) {
