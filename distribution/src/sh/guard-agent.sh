@@ -4,6 +4,8 @@
 AT_ONCE=10000
 # How long an agent may use no processor time at all after its server was killed under it.
 FROZEN=10000
+# How long a restarted agent takes priority over other sessions, in milliseconds.
+STARTUP=5000
 
 # One that runs already, started by a guard that was killed. It is no child: its death sends no signal.
 adopt_agent() {
@@ -77,6 +79,7 @@ bury_agent() {
         *) delay=5000 ;;
     esac
     failures=$((failures + 1)) restart_at=$((now + delay))
+    [ "$delay" -ne 0 ] || raise_session_priority $((now + STARTUP))
     when=now
     [ "$delay" -eq 0 ] || when="in $delay ms"
     log WARNING "The agent (pid $agent) exited; restarting it $when"

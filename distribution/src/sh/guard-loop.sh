@@ -31,6 +31,7 @@ look() {
     [ -n "$stopping" ] || [ -z "$hup$next$old" ] || reload_step
     [ -z "$over" ] || return 0
     keep_agent
+    restore_session_priority
     take_request
     [ -z "$stopping" ] || stop_step
     [ -z "$watchdog$adopted" ] && [ -n "$agent" ] || poll=$CLOSE

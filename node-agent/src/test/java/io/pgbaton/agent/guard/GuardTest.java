@@ -2,6 +2,7 @@ package io.pgbaton.agent.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.agent.state.GuardFence;
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -51,11 +52,50 @@ class GuardTest {
     @Test
     void raisesAgentPriorityIfPermitted() throws IOException {
         guard.start("dash");
-        ExternalCommand.Result allowed =
-                ExternalCommand.tryToRun(TIMEOUT, OsUser.forServers().command(List.of("nice", "-n", "-15", "true")));
-        String nice = allowed.output().isBlank() ? "-15" : "0";
+        String nice = mayRaisePriority() ? "-15" : "0";
         assertThat(niceOf(guard.awaitAgent().pid())).isEqualTo(nice);
         assertThat(niceOf(guard.pid())).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dash", "bash"})
+    void raisesPriorityOfItsSessionWhileAnAgentRestarts(String shell) throws IOException {
+        assumeAutogroups();
+        guard.start("setsid", shell);
+        ProcessId first = guard.awaitAgent();
+        assertThat(autogroup()).endsWith("nice 0");
+
+        Signal.KILL.sendTo(first.pid());
+        await().atMost(TIMEOUT).until(() -> autogroup().endsWith("nice -15"));
+        await().atMost(TIMEOUT).until(() -> autogroup().endsWith("nice 0"));
+    }
+
+    @Test
+    void keepsPriorityOfASessionThatItDoesNotLead() throws IOException {
+        assumeAutogroups();
+        guard.start("setsid", "sh", "-c", "dash \"$@\"; exit", "sh");
+        ProcessId first = guard.awaitAgent();
+
+        Signal.KILL.sendTo(first.pid());
+        guard.awaitAgentOtherThan(first);
+        assertThat(autogroup()).endsWith("nice 0");
+    }
+
+    private static void assumeAutogroups() {
+        assumeTrue(
+                Files.exists(Path.of("/proc/self/autogroup")) && mayRaisePriority(),
+                "requires autogroup scheduling and permission to raise priorities");
+    }
+
+    private String autogroup() throws IOException {
+        return Files.readString(Path.of("/proc", Long.toString(guard.pid()), "autogroup"))
+                .strip();
+    }
+
+    private static boolean mayRaisePriority() {
+        return ExternalCommand.tryToRun(TIMEOUT, OsUser.forServers().command(List.of("nice", "-n", "-15", "true")))
+                .output()
+                .isBlank();
     }
 
     private static String niceOf(long pid) throws IOException {

@@ -124,7 +124,7 @@ final class TestGuard implements AutoCloseable {
     }
 
     /// Starts a guard in `shell` and waits until it is polling.
-    void start(String shell) {
+    void start(String... shell) {
         launch(shell);
         await("a guard that polls").atMost(TIMEOUT).until(() -> process().isPresent() && polls() > 1);
     }
