@@ -14,6 +14,7 @@ public final class LeaseExpiryWatch implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseExpiryWatch.class);
     private static final long POLL_MILLIS = 50;
+    private static final long IDLE_MILLIS = 1_000;
 
     private final LeaseState leases;
     private final Fencing fencing;
@@ -33,6 +34,7 @@ public final class LeaseExpiryWatch implements Runnable {
             if (lease.fenceDue(now)) {
                 fence(lease, now);
             }
+            leases.awaitLeadership(IDLE_MILLIS);
             long left = lease.begun() ? lease.fenceAt() - now : POLL_MILLIS;
             Pause.millis(Math.clamp(left, 1, POLL_MILLIS));
         }

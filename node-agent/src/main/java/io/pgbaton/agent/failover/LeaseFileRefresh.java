@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaseFileRefresh implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseFileRefresh.class);
+    private static final long IDLE_MILLIS = 1_000;
 
     private final LeaseState leases;
     private boolean wasActive;
@@ -29,6 +30,7 @@ public final class LeaseFileRefresh implements Runnable {
         while (!Thread.currentThread().isInterrupted()) {
             refresh();
             logChanges(leases.lease(), leases.now());
+            leases.awaitLeadership(IDLE_MILLIS);
             Pause.millis(intervalMillis);
         }
     }

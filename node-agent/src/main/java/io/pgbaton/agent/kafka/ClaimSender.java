@@ -22,6 +22,7 @@ final class ClaimSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ClaimSender.class);
 
     private static final long POLL_MILLIS = 100;
+    private static final long IDLE_MILLIS = 1_000;
 
     private final AgentProducer producer;
     private final LeaseState leases;
@@ -48,6 +49,7 @@ final class ClaimSender implements Runnable {
                 if (lease.claimDue(leases.now()) || isPositionDue(lease)) {
                     claim(lease);
                 }
+                leases.awaitLeadership(IDLE_MILLIS);
                 // Wake up on a new term, so that the first claim of a promotion is sent immediately.
                 leases.awaitTerm(POLL_MILLIS);
             }

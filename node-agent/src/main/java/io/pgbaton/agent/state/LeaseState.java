@@ -92,6 +92,7 @@ public final class LeaseState {
         lease = change.apply(before);
         if (lease.leads() && !lease.term().equals(before.term())) {
             newTerm.signal();
+            notifyAll();
         }
         return lease;
     }
@@ -135,6 +136,24 @@ public final class LeaseState {
     /// Waits up to `millis` for this node to become the designated primary of a new term.
     public void awaitTerm(long millis) throws InterruptedException {
         newTerm.await(millis);
+    }
+
+    /// Waits up to `millis` while this node neither holds nor seeks a lease. May return early. An interrupt ends the
+    /// wait and stays set.
+    @SuppressWarnings("WaitNotInLoop") // the callers are polling loops
+    public void awaitLeadership(long millis) {
+        if (lease.leads()) {
+            return;
+        }
+        synchronized (this) {
+            try {
+                if (!lease.leads()) {
+                    wait(millis);
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /// Withdraws from a promotion whose lease has not begun.
