@@ -11,38 +11,46 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /// The explanations of each cluster's latest decisions. They are read from the events, so every instance has all of
-/// them.
+/// them. Few are ever requested, so they are stored as JSON and decoded on request.
 public final class ExplanationStore {
 
     /// Older explanations are available only in the history database.
     private static final int MAX_PER_CLUSTER = 20;
 
-    private final Map<ClusterId, Map<String, Explanation>> byEvent = new HashMap<>();
+    private final Map<ClusterId, SequencedMap<String, String>> byEvent = new HashMap<>();
 
     /// Idempotent.
     synchronized void onEvent(ClusterEvent event) {
         String json = event.outcome().data().get(Explanation.IN_EVENT);
-        boolean explains =
-                event.knownKind().filter(EventKind.DECISION_EXPLAINED::equals).isPresent();
-        if (explains
-                && json != null
-                && JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), Explanation.class)
-                        instanceof JsonCodec.Known<Explanation>(Explanation explanation)) {
-            put(byEvent.computeIfAbsent(event.cluster(), _ -> new LinkedHashMap<>()), event.id(), explanation);
-        }
-    }
-
-    private static void put(Map<String, Explanation> known, String event, Explanation explanation) {
-        known.put(event, explanation);
-        if (known.size() > MAX_PER_CLUSTER) {
-            known.remove(known.keySet().iterator().next());
+        if (json != null
+                && event.knownKind()
+                        .filter(EventKind.DECISION_EXPLAINED::equals)
+                        .isPresent()) {
+            SequencedMap<String, String> known = byEvent.computeIfAbsent(event.cluster(), _ -> new LinkedHashMap<>());
+            known.put(event.id(), json);
+            if (known.size() > MAX_PER_CLUSTER) {
+                known.pollFirstEntry();
+            }
         }
     }
 
     /// Newest first.
-    public synchronized List<Explanation> of(ClusterId cluster) {
-        return new ArrayList<>(byEvent.getOrDefault(cluster, Map.of()).values()).reversed();
+    public List<Explanation> of(ClusterId cluster) {
+        List<Explanation> explanations = new ArrayList<>();
+        for (String json : stored(cluster).reversed()) {
+            if (JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), Explanation.class)
+                    instanceof JsonCodec.Known<Explanation>(Explanation explanation)) {
+                explanations.add(explanation);
+            }
+        }
+        return explanations;
+    }
+
+    private synchronized List<String> stored(ClusterId cluster) {
+        Map<String, String> known = byEvent.get(cluster);
+        return known == null ? List.of() : List.copyOf(known.values());
     }
 }
