@@ -55,6 +55,7 @@ public final class LogReader implements AutoCloseable {
     /// The optional topics that are being read.
     private final Set<Topic> read = EnumSet.noneOf(Topic.class);
     private final Map<Topic, CompletableFuture<OffsetLookup.Offsets>> lateTopics = new EnumMap<>(Topic.class);
+    private final Set<TopicPartition> takenOver = new HashSet<>();
     private Map<TopicPartition, Long> unread = Map.of();
     private Set<Integer> brokers = Set.of();
 
@@ -152,7 +153,12 @@ public final class LogReader implements AutoCloseable {
             }
         };
         fetched.drain(READ_BUDGET, verifying);
-        fetchedEvents.drain(eventsUrgent ? READ_BUDGET : EVENT_BUDGET, verifying);
+        fetchedEvents.drain(eventsUrgent ? READ_BUDGET : EVENT_BUDGET, event -> {
+            if (takenOver.contains(heartbeatsOf(event.partition()))
+                    || EventFilter.isNeededByEveryInstance(event.value())) {
+                verifying.accept(event);
+            }
+        });
     }
 
     private void fetch(Duration timeout) {
@@ -230,6 +236,7 @@ public final class LogReader implements AutoCloseable {
     /// Starts to read heartbeats at `start`. Superseded reports before offset `liveFrom` may be left out.
     public void takeOver(TopicPartition heartbeats, long start, long liveFrom) {
         add(Map.of(heartbeats, start));
+        takenOver.add(heartbeats);
         takeovers.begin(heartbeats, start, liveFrom);
     }
 
@@ -239,6 +246,7 @@ public final class LogReader implements AutoCloseable {
     }
 
     public void drop(TopicPartition log) {
+        takenOver.remove(log);
         takeovers.cancel(log);
         queueOf(log).discard(log);
         List<TopicPartition> all = new ArrayList<>(consumer.assignment());

@@ -24,6 +24,17 @@ public final class RequestLedger {
     /// Far more than the requests of one hour. The oldest entries are evicted.
     private static final int CAPACITY = 10_000;
 
+    /// Every kind in [#awaitedBy].
+    private static final Set<EventKind> COMPLETING_KINDS = Set.of(
+            EventKind.STANDBY_CLONE,
+            EventKind.STANDBY_FOLLOW,
+            EventKind.STANDBY_REGISTER,
+            EventKind.STANDBY_UNREGISTER,
+            EventKind.WITNESS_REGISTER,
+            EventKind.WITNESS_UNREGISTER,
+            EventKind.NODE_REJOIN,
+            EventKind.NODE_SERVICE);
+
     private final Map<RequestId, Entry> entries = new LinkedHashMap<>();
 
     /// The requests that a node's event may complete. An operation adds thousands of others.
@@ -115,12 +126,17 @@ public final class RequestLedger {
         }
     }
 
+    /// Whether an event of this kind can complete a request without referring to it.
+    public static boolean mayComplete(EventKind kind) {
+        return COMPLETING_KINDS.contains(kind);
+    }
+
     public synchronized void onEvent(ClusterEvent event) {
         RequestId request = event.subject().request();
         if (request != null) {
             Entry known = entries.getOrDefault(request, empty(request, event.cluster()));
             put(request, new Entry(after(known.status(), event), Stage.ANSWERED, known.awaited()));
-        } else {
+        } else if (event.knownKind().filter(RequestLedger::mayComplete).isPresent()) {
             for (RequestId id : List.copyOf(awaiting)) {
                 Entry entry = entries.get(id);
                 if (entry == null || entry.awaited() == null || entry.status().state() != RequestStatus.State.RUNNING) {

@@ -3,19 +3,31 @@ package io.pgbaton.failover.kafka;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
+import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.Journal;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.kafka.KafkaEndpoint;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -132,11 +144,60 @@ class MultipleInstancesTest {
         Request request = probe.wish(new Request.Switchover(new NodeId(2)));
         probe.submit(request);
         until(() -> probe.isSteady(2));
+        until(() -> allReport(request.id(), status -> status.state() == RequestStatus.State.DONE));
+    }
+
+    @Test
+    void onlyTheOwnerDecodesRoutineEvents() {
+        probe.nodes(3);
+        for (FailoverThread service : services) {
+            long decoded = service.decoder().total();
+            for (int sent = 0; sent < 1_000; sent++) {
+                send(EventKind.SERVER_UP, null);
+            }
+            RequestId last = new RequestId(UUID.randomUUID().toString());
+            send(EventKind.REQUEST_REFUSED, last);
+            until(() -> allReport(last, _ -> true));
+
+            assertThat(service.decoder().total() - decoded > 1_000).isEqualTo(service.owns(probe.cluster));
+        }
+    }
+
+    @Test
+    void everyInstanceExplainsAFailover() {
+        probe.nodes(3).getFirst().crash();
         until(() -> services.stream()
-                .allMatch(service -> service.ledger()
-                        .status(request.id())
-                        .filter(status -> status.state() == RequestStatus.State.DONE)
-                        .isPresent()));
+                .noneMatch(service -> service.explanations().of(probe.cluster).isEmpty()));
+    }
+
+    @Test
+    void everyInstanceCompletesARequestFromTheEventOfANode() {
+        probe.nodes(3).get(1).ignoresCommands = true;
+        Request request = probe.wish(new Request.ServeNode(new NodeId(2), ServiceAction.RELOAD));
+        probe.submit(request);
+        until(() -> allReport(request.id(), status -> status.steps().size() > 1));
+        assertThat(allReport(request.id(), status -> status.state() == RequestStatus.State.RUNNING))
+                .isTrue();
+
+        send(EventKind.NODE_SERVICE, null);
+        until(() -> allReport(request.id(), status -> status.state() == RequestStatus.State.DONE));
+    }
+
+    private boolean allReport(RequestId request, Predicate<RequestStatus> expected) {
+        return services.stream()
+                .allMatch(service ->
+                        service.ledger().status(request).filter(expected).isPresent());
+    }
+
+    private void send(EventKind kind, @Nullable RequestId request) {
+        probe.send(
+                Topic.EVENTS,
+                JsonCodec.write(new ClusterEvent(
+                        UUID.randomUUID().toString(),
+                        Instant.now(),
+                        probe.cluster,
+                        new ClusterEvent.Subject(kind.wireName(), new NodeId(2), new Term(1), request),
+                        new ClusterEvent.Outcome(true, kind.severity(), "test", Map.of()))));
     }
 
     private DeferredRecords backlog() {
