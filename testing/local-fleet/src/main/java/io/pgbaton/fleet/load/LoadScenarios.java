@@ -27,6 +27,7 @@ public final class LoadScenarios implements AutoCloseable {
     static final String RECORDS = "pgbaton_failover_records_read_total";
 
     private static final Duration WARM_UP = Duration.ofSeconds(60);
+    private static final Duration SHARED_LOAD = Duration.ofSeconds(20);
     private static final Duration STALL = Duration.ofSeconds(60);
     private static final Duration OVERLOAD = Duration.ofSeconds(20);
     private static final Duration THROTTLE_PERIOD = Duration.ofMillis(400);
@@ -100,7 +101,7 @@ public final class LoadScenarios implements AutoCloseable {
         long needless = count(LoadCluster::hadNeedlessElection);
         load.takeMaxDelay();
         switch (scenario) {
-            case STEADY -> steady(report);
+            case STEADY -> steady(settings.steady(), report);
             case REAL -> realCluster().measure(report);
             case CRASH -> crashOneAtATime(report);
             case STORM -> reportDecisions(crash(settings.crashes()), report);
@@ -139,9 +140,9 @@ public final class LoadScenarios implements AutoCloseable {
         }
     }
 
-    private void steady(LoadReport report) {
+    private void steady(Duration duration, LoadReport report) {
         ResourceUsage usage = new ResourceUsage(fleet);
-        Deadline.in(settings.steady()).pollingEvery(Duration.ofSeconds(1)).await(() -> {
+        Deadline.in(duration).pollingEvery(Duration.ofSeconds(1)).await(() -> {
             usage.sample();
             return false;
         });
@@ -216,6 +217,7 @@ public final class LoadScenarios implements AutoCloseable {
                 "the second service to own partitions",
                 Duration.ofSeconds(1),
                 () -> probe.isReady() && !api.deciding().isEmpty());
+        steady(SHARED_LOAD, (what, value, unit) -> report.add("before the kill, " + what, value, unit));
         kill(first);
         reportDecisions(crash(SAMPLE_CRASHES), report);
     }
