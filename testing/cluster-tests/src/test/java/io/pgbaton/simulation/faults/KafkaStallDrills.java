@@ -70,25 +70,24 @@ final class KafkaStallDrills {
     /// The primary has only the Kafka route, which outlasts a short stall. It loses that route just before another
     /// service takes over.
     void ownerChangesAfterStall() {
-        faults.cutFromPeers(primary);
-        cluster.run(Duration.ofNanos(chance.millis(3_200, 4_000)));
-        long stall = chance.millis(1_600, 1_800);
-        correlated.stallKafka(stall);
-        cluster.run(Duration.ofNanos(stall + chance.millis(600, 1_500)));
-        faults.cutFromKafka(primary);
+        loseKafkaRouteAfterStall(600, 1_500);
         restartServices();
         cluster.run(Duration.ofSeconds(8));
     }
 
     /// The primary has only the Kafka route. It renews that route once after a short stall, and then loses it.
     void renewsOnceAfterStall() {
+        loseKafkaRouteAfterStall(20, 60);
+        cluster.run(Duration.ofSeconds(8));
+    }
+
+    private void loseKafkaRouteAfterStall(int minMillis, int maxMillis) {
         faults.cutFromPeers(primary);
         cluster.run(Duration.ofNanos(chance.millis(3_200, 4_000)));
         long stall = chance.millis(1_600, 1_800);
         correlated.stallKafka(stall);
-        cluster.run(Duration.ofNanos(stall + chance.millis(20, 60)));
+        cluster.run(Duration.ofNanos(stall + chance.millis(minMillis, maxMillis)));
         faults.cutFromKafka(primary);
-        cluster.run(Duration.ofSeconds(8));
     }
 
     private Heartbeat lastHeartbeat() {
