@@ -155,7 +155,7 @@ public final class LogReader implements AutoCloseable {
         fetched.drain(READ_BUDGET, verifying);
         fetchedEvents.drain(eventsUrgent ? READ_BUDGET : EVENT_BUDGET, event -> {
             if (takenOver.contains(heartbeatsOf(event.partition()))
-                    || EventFilter.isNeededByEveryInstance(event.value())) {
+                    || ForeignEventFilter.isNeededByEveryInstance(event.value())) {
                 verifying.accept(event);
             }
         });

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Selects the events that an instance needs from other instances' partitions, before their signatures are verified.
 /// Only a partition's owner verifies all of them, because it reports the forged ones (rule D3).
-final class EventFilter {
+final class ForeignEventFilter {
 
-    private EventFilter() {}
+    private ForeignEventFilter() {}
 
     /// Whether the event can affect a request's status or an explanation, which every instance serves. A malformed
     /// event passes, so that it is counted.
