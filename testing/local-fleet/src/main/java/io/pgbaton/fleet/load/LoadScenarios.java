@@ -29,8 +29,6 @@ public final class LoadScenarios implements AutoCloseable {
     private static final Duration WARM_UP = Duration.ofSeconds(60);
     private static final Duration SHARED_LOAD = Duration.ofSeconds(20);
     private static final Duration STALL = Duration.ofSeconds(60);
-    private static final Duration OVERLOAD = Duration.ofSeconds(20);
-    private static final Duration THROTTLE_PERIOD = Duration.ofMillis(400);
     private static final int SAMPLE_CRASHES = 50;
 
     /// The scenarios, in the order in which they run. A lost zone does not return.
@@ -177,31 +175,8 @@ public final class LoadScenarios implements AutoCloseable {
         report.add("caught up after", (System.nanoTime() - resumed) / 1e9, "s");
     }
 
-    /// Suspends the service for part of each period, adjusting that part until it reads half of what arrives.
     private void overload(LoadReport report) {
-        ProcessId process = fleet.process(service.name()).orElseThrow();
-        long sent = load.kafka().acknowledged();
-        double read = probe.metrics().sum(RECORDS);
-        Deadline end = Deadline.in(OVERLOAD);
-        Duration notReadyAfter = null;
-        double ratio = 0;
-        while (!end.isExpired()) {
-            if (ratio < 2) {
-                process.send(Signal.STOP);
-                pause(THROTTLE_PERIOD);
-                process.send(Signal.CONT);
-            }
-            pause(THROTTLE_PERIOD.dividedBy(10));
-            ratio = (load.kafka().acknowledged() - sent) / (probe.metrics().sum(RECORDS) - read);
-            if (notReadyAfter == null && !probe.isReady()) {
-                notReadyAfter = OVERLOAD.minus(end.remaining());
-            }
-        }
-        report.add("records sent / records read", ratio, "times");
-        if (notReadyAfter == null) {
-            throw new FleetException("The throttled failover service stayed ready. Small fleets cannot overload it.");
-        }
-        report.add("not ready after", seconds(notReadyAfter), "s");
+        new ServiceThrottle(fleet.process(service.name()).orElseThrow(), probe, load.kafka()).run(report);
         report.add("recovered after", seconds(awaitCaughtUp()), "s");
     }
 
