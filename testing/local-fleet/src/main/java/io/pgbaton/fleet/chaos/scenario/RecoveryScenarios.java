@@ -97,7 +97,6 @@ final class RecoveryScenarios {
         cluster.expect(Expectation.noFailover(Duration.ZERO));
         writeBeyondMaximumLag(run);
         run.kill(victims);
-        testbed.partitions().heal();
         run.hold(SERVICE_DOWNTIME);
         services.forEach(FleetComponent::start);
         run.poll("the cluster to halt or fail over", () -> halt(run, cluster).isPresent() || isWritable(cluster));
@@ -106,6 +105,8 @@ final class RecoveryScenarios {
         checkInstructions(cluster, halted);
         testbed.powerOn(cluster.primary());
         testbed.awaitWrites();
+        // any earlier, a standby could stream the missing WAL from the old primary and then win the election
+        testbed.partitions().heal();
         checkMarker(run);
     }
 
