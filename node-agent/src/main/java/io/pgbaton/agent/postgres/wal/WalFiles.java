@@ -216,7 +216,7 @@ public final class WalFiles {
     }
 
     /// Returns the position at which the segment with this file name starts.
-    Lsn startOf(String name) {
+    public Lsn startOf(String name) {
         return new Lsn((Long.parseLong(name, 8, 16, 16) << 32) + Long.parseLong(name, 16, 24, 16) * segmentSize);
     }
 
@@ -225,7 +225,7 @@ public final class WalFiles {
         return segmentOf(lsn.bytes()).getFileName().toString();
     }
 
-    private Path segmentOf(long address) {
+    Path segmentOf(long address) {
         long number = address / segmentSize;
         long perLogId = 0x1_0000_0000L / segmentSize;
         return directory.resolve(
