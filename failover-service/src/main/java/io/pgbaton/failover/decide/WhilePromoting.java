@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class WhilePromoting {
 
     private static final Duration PROMOTE_RESEND_INTERVAL = Duration.ofSeconds(5);
-    /// A candidate that is still replaying received WAL gets more time.
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
+    /// An agent that is too old to report progress gets more time while its server has WAL to replay.
     private static final int REPLAY_TIMEOUT_FACTOR = 10;
 
     private final Situation situation;
@@ -71,7 +72,7 @@ public final class WhilePromoting {
     }
 
     private void waitForPromotion() {
-        if (situation.phaseLasted(timeout())) {
+        if (isStalled()) {
             reopenElection(Reason.PROMOTION_TIMED_OUT);
         } else if (situation.isDue(Milestone.of(Milestone.Kind.PROMOTE_SENT), PROMOTE_RESEND_INTERVAL)) {
             ElectionCommands.sendPromote(
@@ -79,6 +80,23 @@ public final class WhilePromoting {
         } else {
             Membership.updateDuringPromotion(situation, draft);
         }
+    }
+
+    /// The timeout counts from the last progress of the tail copy or of replay (rule F9). The milestone covers the
+    /// time between two activities.
+    private boolean isStalled() {
+        Milestone advanced = Milestone.of(Milestone.Kind.WORK_ADVANCED);
+        Duration base = situation.rules().timeouts().promotion();
+        boolean advancing = situation
+                .of(situation.primary())
+                .heartbeat()
+                .map(heartbeat -> heartbeat.server().progress())
+                .filter(progress -> progress.advancedWithin(base))
+                .isPresent();
+        if (advancing && situation.isDue(advanced, PROGRESS_INTERVAL)) {
+            draft.mark(advanced);
+        }
+        return !advancing && situation.phaseLasted(timeout()) && situation.isDue(advanced, base);
     }
 
     private Duration timeout() {

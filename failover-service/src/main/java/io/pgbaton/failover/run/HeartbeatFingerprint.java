@@ -28,6 +28,7 @@ final class HeartbeatFingerprint {
                 .text(server.role())
                 .text(server.systemId())
                 .text(server.copying())
+                .text(server.progress())
                 .text(server.unansweredMillis())
                 .text(heartbeat.sight());
         if (server.wal() != null) {

@@ -171,7 +171,8 @@ final class RepeatedHeartbeats {
                                 replication.attached(),
                                 replication.replayBlockedBy()),
                         server.copying(),
-                        server.unansweredMillis()),
+                        server.unansweredMillis(),
+                        server.progress()),
                 base.sight());
     }
 

@@ -97,7 +97,8 @@ final class HeartbeatCounters {
                         server.wal() == null ? null : applyTo(server.wal()),
                         server.replication() == null ? null : applyTo(server.replication()),
                         server.copying(),
-                        server.unansweredMillis()),
+                        server.unansweredMillis(),
+                        server.progress()),
                 sight == null ? null : new Heartbeat.Sight(sight.primary(), number(answeredMillisAgo)));
     }
 

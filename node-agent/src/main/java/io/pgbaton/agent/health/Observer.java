@@ -26,6 +26,7 @@ public final class Observer {
     private final ServerProcesses processes;
     private final StatusProbe probe;
     private final Duration hangTimeout;
+    private final ProgressTracker progress;
     private final Object archiveLock = new Object();
     private volatile Observation last = Observation.NOTHING;
     private volatile boolean rebuilding;
@@ -43,6 +44,11 @@ public final class Observer {
         this.processes = processes;
         this.probe = new StatusProbe(postgres, hangTimeout);
         this.hangTimeout = hangTimeout;
+        this.progress = new ProgressTracker(directory);
+    }
+
+    public ProgressTracker progress() {
+        return progress;
     }
 
     public Observation last() {
@@ -96,6 +102,7 @@ public final class Observer {
         }
         Observation observed = inspect();
         checkArchive();
+        progress.observe(observed);
         last = observed;
         // A rejection or a successful commit also counts as a response.
         if (unresponsiveSince == null || refusal != null) {

@@ -15,6 +15,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -205,7 +206,8 @@ public final class HeartbeatPublisher implements Runnable {
                 withBacklog(status.wal()),
                 replication,
                 null,
-                unresponsiveMillis);
+                unresponsiveMillis,
+                progress());
     }
 
     /// Includes the last known WAL position of a server that is down, because the failover service measures a
@@ -225,7 +227,15 @@ public final class HeartbeatPublisher implements Runnable {
                 observation.state() == ServerState.REBUILDING
                         ? sources.details().observer().map(Observer::copying).orElse(null)
                         : null,
-                unresponsiveMillis);
+                unresponsiveMillis,
+                progress());
+    }
+
+    private @Nullable WorkProgress progress() {
+        return sources.details()
+                .observer()
+                .map(observer -> observer.progress().current())
+                .orElse(null);
     }
 
     private Heartbeat.Wal withBacklog(Heartbeat.Wal wal) {

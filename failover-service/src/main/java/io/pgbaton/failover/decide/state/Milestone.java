@@ -31,6 +31,8 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         FREEZE_SENT(false),
         FENCE_SENT(false),
         PROMOTE_SENT(false),
+        /// The work that the current phase waits for was last seen to make progress.
+        WORK_ADVANCED(false),
         FOLLOW_SENT(false),
         REJOIN_SENT(false),
         START_REPORTED(true),

@@ -52,7 +52,8 @@ public record Heartbeat(
     /// The state of PostgreSQL. While the server is not responding, `role` and `replication` are null, and `wal` is
     /// the last position that this agent process saw, if any. `systemId` is null without a data directory.
     /// `copying` is set only during a clone. `unansweredMillis` is how long the agent has been waiting for the
-    /// server to respond, or null below one second; all other values are at least that old.
+    /// server to respond, or null below one second; all other values are at least that old. `progress` is set
+    /// during long-running work other than a clone.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Server(
             ServerState state,
@@ -61,10 +62,21 @@ public record Heartbeat(
             @Nullable Wal wal,
             @Nullable Replication replication,
             @Nullable Copying copying,
-            @Nullable Long unansweredMillis) {
-
+            @Nullable Long unansweredMillis,
+            @Nullable WorkProgress progress) {
         @JsonCreator
         public Server {}
+
+        public Server(
+                ServerState state,
+                @Nullable Role role,
+                @Nullable SystemId systemId,
+                @Nullable Wal wal,
+                @Nullable Replication replication,
+                @Nullable Copying copying,
+                @Nullable Long unansweredMillis) {
+            this(state, role, systemId, wal, replication, copying, unansweredMillis, null);
+        }
 
         public Server(
                 ServerState state,
