@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Runs `./bench chaos --short` in a separate process, because it moves threads into other network namespaces.
+/// Runs `./bench` in a separate process, because it moves threads into other network namespaces.
 final class ChaosProcess {
 
     private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
@@ -21,12 +21,21 @@ final class ChaosProcess {
 
     private ChaosProcess() {}
 
-    /// Returns the outcome of each scenario by name.
+    /// Runs `./bench chaos --short`, and returns the outcome of each scenario by name.
     static Map<String, JsonNode> run(List<String> scenarios, String... options)
             throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("chaos", "--short", "--only", String.join(",", scenarios)));
+        arguments.addAll(List.of(options));
+        Map<String, JsonNode> outcomes = new LinkedHashMap<>();
+        bench(arguments).forEach(outcome -> outcomes.put(outcome.get("scene").asText(), outcome));
+        return outcomes;
+    }
+
+    /// Returns the JSON array that a benchmark prints.
+    static JsonNode bench(List<String> arguments) throws IOException, InterruptedException {
         Path output = Files.createTempFile("chaos", ".json");
         Path errors = Files.createTempFile("chaos", ".err");
-        Process process = new ProcessBuilder(command(scenarios, options))
+        Process process = new ProcessBuilder(command(arguments))
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
@@ -39,14 +48,10 @@ final class ChaosProcess {
         }
         String json = Files.readString(output);
         assertThat(json).as(Files.readString(errors)).startsWith("[");
-        Map<String, JsonNode> outcomes = new LinkedHashMap<>();
-        new ObjectMapper()
-                .readTree(json)
-                .forEach(outcome -> outcomes.put(outcome.get("scene").asText(), outcome));
-        return outcomes;
+        return new ObjectMapper().readTree(json);
     }
 
-    private static List<String> command(List<String> scenarios, String... options) throws IOException {
+    private static List<String> command(List<String> arguments) throws IOException {
         Path target = REPOSITORY.resolve("testing/local-fleet").resolve("target");
         try (var jars = Files.newDirectoryStream(target, "local-fleet-*.jar")) {
             List<String> command = new ArrayList<>(List.of(
@@ -58,14 +63,10 @@ final class ChaosProcess {
                     "-Dpgbaton.repository=" + REPOSITORY,
                     "-cp",
                     jars.iterator().next() + ":" + target.resolve("lib") + "/*",
-                    "io.pgbaton.fleet.bench.Main",
-                    "chaos",
-                    "--short",
-                    "--json",
-                    "--only",
-                    String.join(",", scenarios)));
-            command.addAll(List.of("--logs", Path.of("target", "chaos-logs").toString()));
-            command.addAll(List.of(options));
+                    "io.pgbaton.fleet.bench.Main"));
+            command.addAll(arguments);
+            command.addAll(
+                    List.of("--json", "--logs", Path.of("target", "chaos-logs").toString()));
             return command;
         }
     }

@@ -130,7 +130,7 @@ final class FleetBench implements Runnable {
         LaunchOptions.Readers readers =
                 services.equals(Set.of(ServiceKind.FAILOVER)) ? LaunchOptions.Readers.NONE : LaunchOptions.Readers.ALL;
         LaunchOptions launch = new LaunchOptions(
-                this::jvmOptions, readers, "", _ -> {}, List.of("pgbaton.topics.partitions=" + partitions));
+                this::jvmOptions, readers, "", _ -> {}, List.of("pgbaton.topics.partitions=" + partitions), List.of());
         return FleetLauncher.run(bench.unusedFolder(), plan, launch, BenchSetup.stderr());
     }
 

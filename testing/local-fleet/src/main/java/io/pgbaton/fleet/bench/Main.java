@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             SwitchoverBench.class,
             RestartBench.class,
             ChaosBench.class,
+            SoakBench.class,
             AgentBench.class,
             HistoryLagBench.class,
             CopyBench.class,

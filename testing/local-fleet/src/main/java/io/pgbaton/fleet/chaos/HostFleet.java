@@ -107,6 +107,10 @@ public final class HostFleet implements AutoCloseable {
 
     /// Starts a fleet on the given hosts.
     public static HostFleet on(Network network, Path root, Shape shape, ConsoleOutput console) {
+        return on(network, root, shape, FleetTuning.NONE, console);
+    }
+
+    public static HostFleet on(Network network, Path root, Shape shape, FleetTuning tuning, ConsoleOutput console) {
         FleetDirectory folder = new FleetDirectory(root);
         Map<NodePlan, Disk> disks = new HashMap<>();
         // Agents on different hosts need the cluster secret to grant leases to each other.
@@ -127,8 +131,10 @@ public final class HostFleet implements AutoCloseable {
                         WallClock.prepare(directory.root());
                         network.hosts().forEach(host -> clock(directory, host).reset());
                     }
-                });
-        return new HostFleet(network, disks, FleetLauncher.run(folder, plan(shape), options, console));
+                },
+                tuning.failoverLines(),
+                tuning.postgresLines());
+        return new HostFleet(network, disks, FleetLauncher.run(folder, tuning.applyTo(plan(shape)), options, console));
     }
 
     public Fleet fleet() {

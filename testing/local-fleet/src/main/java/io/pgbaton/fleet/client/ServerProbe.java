@@ -88,6 +88,8 @@ public final class ServerProbe implements AutoCloseable {
     private void probeOver(Connection connection) throws SQLException {
         try (Statement role = connection.createStatement();
                 PreparedStatement write = connection.prepareStatement(WRITE)) {
+            // A primary without its synchronous standbys is still writable, and the probe must detect that.
+            role.execute("SET synchronous_commit = local");
             write.setString(1, node.name());
             boolean standby = true;
             while (!stopped) {

@@ -241,7 +241,7 @@ public final class FleetLauncher {
         data.initdb(
                 new SandboxDataDirectory.Superuser(
                         Secrets.SUPERUSER, fleet.folder().passwordFile()),
-                PostgresConf.settings(fleet.plan()),
+                PostgresConf.settings(fleet.plan()) + fleet.options().postgresSettings(),
                 PostgresConf.hba(fleet.plan()));
     }
 

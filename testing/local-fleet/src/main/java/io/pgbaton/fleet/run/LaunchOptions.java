@@ -15,19 +15,21 @@ import java.util.stream.Collectors;
 /// @param agentSettings lines to add to every agent's configuration
 /// @param prepareDirectory runs on the fleet's directory before it is populated
 /// @param failoverLines lines to add to every failover service's configuration
+/// @param postgresLines lines to add to every `postgresql.conf`
 public record LaunchOptions(
         Function<String, List<String>> commandPrefixes,
         Readers readers,
         String agentSettings,
         Consumer<FleetDirectory> prepareDirectory,
-        List<String> failoverLines) {
+        List<String> failoverLines,
+        List<String> postgresLines) {
 
     public LaunchOptions(
             Function<String, List<String>> commandPrefixes,
             Readers readers,
             String agentSettings,
             Consumer<FleetDirectory> prepareDirectory) {
-        this(commandPrefixes, readers, agentSettings, prepareDirectory, List.of());
+        this(commandPrefixes, readers, agentSettings, prepareDirectory, List.of(), List.of());
     }
 
     /// The services that only read from Kafka.
@@ -46,18 +48,22 @@ public record LaunchOptions(
 
     /// Returns a copy with different agent settings.
     public LaunchOptions withAgentSettings(List<String> lines) {
-        return new LaunchOptions(commandPrefixes, readers, text(lines), prepareDirectory, failoverLines);
+        return new LaunchOptions(commandPrefixes, readers, text(lines), prepareDirectory, failoverLines, postgresLines);
     }
 
     /// Returns a copy with different failover service settings.
     public LaunchOptions withFailoverSettings(List<String> lines) {
-        return new LaunchOptions(commandPrefixes, readers, agentSettings, prepareDirectory, lines);
+        return new LaunchOptions(commandPrefixes, readers, agentSettings, prepareDirectory, lines, postgresLines);
     }
 
     /// Returns the failover service settings. The lease must be the same on both sides to be safe.
     String failoverSettings() {
         Matcher lease = LEASE.matcher(agentSettings);
         return (lease.find() ? "pgbaton.failover.lease=" + lease.group(1) + "\n" : "") + text(failoverLines);
+    }
+
+    String postgresSettings() {
+        return text(postgresLines);
     }
 
     private static String text(List<String> lines) {

@@ -1,0 +1,33 @@
+package io.pgbaton.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.fleet.hosts.HostRequirements;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// A short `./bench soak`. Its first round restarts the only standby that has the last commits (rules S1, S3).
+@Tag("long")
+class SoakTest {
+
+    @Test
+    void strictModeKeepsEveryAcknowledgedValueUnderOverlappingFaults() throws IOException, InterruptedException {
+        String missing = HostRequirements.missing().orElse("");
+        assumeTrue(missing.isEmpty(), missing);
+        assumeTrue(PostgresBinaries.find().majorVersion() >= 14, "pg_amcheck requires PostgreSQL 14 or later");
+
+        JsonNode report = ChaosProcess.bench(List.of("soak", "--faults", "10", "--size", "100"))
+                .get(0);
+
+        assertThat(report.get("violations")).as(report.toPrettyString()).isEmpty();
+        assertThat(report.at("/injected/faults").asInt()).isGreaterThanOrEqualTo(10);
+        assertThat(report.get("handovers").asInt()).isPositive();
+        assertThat(report.at("/operations/acknowledged").asLong()).isPositive();
+        assertThat(report.at("/operations/reads").asLong()).isPositive();
+    }
+}

@@ -1,0 +1,218 @@
+package io.pgbaton.fleet.chaos.soak;
+
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.request.ServiceAction;
+import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.chaos.PgbenchDatabase;
+import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.hosts.NetworkHost;
+import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
+import io.pgbaton.fleet.postgres.PostgresProcesses;
+import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.fleet.run.FaultTarget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/// Performs the steps of one round on the testbed. Closing it ends all faults.
+final class SoakInjector implements AutoCloseable {
+
+    private static final Duration REPLAY_PAUSE = Duration.ofMillis(400);
+    private static final Duration FAILOVER_PAUSE = Duration.ofSeconds(5);
+
+    private static final String WAL_BURST =
+            "SELECT count(pg_logical_emit_message(true, 'soak', repeat('x', 1048576))) FROM generate_series(1, 48)";
+
+    private static final String LARGE_INSERT = """
+            LOCK soak_bulk, soak_values, writes, probe IN SHARE MODE;
+            INSERT INTO soak_bulk SELECT repeat('x', 1800) || pg_sleep(0.001) FROM generate_series(1, 10000)
+            """;
+
+    private final Testbed testbed;
+    private final PgbenchDatabase database;
+    private final FailoverApi failover;
+    private final SoakClients clients;
+    private final NodePlan primary;
+    private final List<Thread> throttles = new ArrayList<>();
+    private final Set<NodePlan> interruptedRewinds = new HashSet<>();
+    private final Set<NodePlan> poweredOff = new HashSet<>();
+    private boolean slowArchive;
+    private volatile boolean closed;
+
+    SoakInjector(Testbed testbed, FailoverApi failover, SoakClients clients, NodePlan primary) {
+        this.testbed = testbed;
+        this.database = new PgbenchDatabase(testbed.fleet());
+        this.failover = failover;
+        this.clients = clients;
+        this.primary = primary;
+    }
+
+    NodePlan nodeOf(SoakStep step) {
+        return switch (step.target()) {
+            case PRIMARY, CLUSTER -> primary;
+            case STANDBY_A -> database.standbysOf(primary).getFirst();
+            case STANDBY_B -> database.standbysOf(primary).getLast();
+            case LATEST_PRIMARY -> clients.latestPrimary();
+        };
+    }
+
+    /// Performs `step` and waits for its time. Throws a [FleetException] if an earlier fault makes it impossible.
+    void perform(SoakStep step, NodePlan node) {
+        SoakAction action = step.action();
+        if (action.category() == SoakAction.Category.FAULT
+                && step.target() != SoakStep.Target.CLUSTER
+                && poweredOff.contains(node)) {
+            throw new FleetException(node.label() + " has no power");
+        }
+        start(action, node);
+        if (action.category() == SoakAction.Category.FAULT) {
+            noteRewinds();
+        }
+        Deadline.in(Duration.ofMillis(step.millis()))
+                .await(() -> action == SoakAction.AWAIT_SUCCESSOR_OF
+                        && !clients.latestPrimary().equals(node));
+    }
+
+    private void start(SoakAction action, NodePlan node) {
+        NodeId id = new NodeId(node.number());
+        switch (action) {
+            case POWER_OFF -> {
+                testbed.powerOff(node);
+                poweredOff.add(node);
+            }
+            case POWER_ON -> {
+                testbed.powerOn(node);
+                poweredOff.remove(node);
+            }
+            case KILL_POSTMASTER -> testbed.host(node).kill(FaultTarget.POSTMASTER);
+            case KILL_CHECKPOINTER -> signal(Signal.KILL, node, "checkpointer");
+            case FREEZE_SERVER -> testbed.host(node).hang(FaultTarget.POSTGRES);
+            case KILL_AGENT -> testbed.host(node).kill(FaultTarget.AGENT);
+            case KILL_SERVICE -> {
+                testbed.service().kill();
+                testbed.await("the failover service to restart", testbed.service()::start);
+            }
+            case ISOLATE ->
+                cut(
+                        node,
+                        Stream.concat(testbed.nodeHosts().stream(), testbed.brokerHosts().stream())
+                                .toList());
+            case CUT_FROM_KAFKA -> cut(node, testbed.brokerHosts());
+            case CUT_FROM_NODES -> cut(node, testbed.nodeHosts());
+            case STALL_STREAM ->
+                signal(Signal.STOP, primary, "walsender " + Secrets.SUPERUSER + " " + node.host() + "(");
+            case STALL_REPLAY -> signal(Signal.STOP, node, "startup");
+            case SLOW_REPLAY -> throttles.add(Thread.ofPlatform().daemon().start(() -> throttleReplay(node)));
+            case SLOW_ARCHIVE -> slowArchive(node);
+            case SWITCH_OVER_TO -> submit(new Request.Switchover(id));
+            case RESTART -> submit(new Request.ServeNode(id, ServiceAction.RESTART));
+            case REJOIN -> submit(new Request.RejoinNode(id));
+            case ACKNOWLEDGE -> submit(new Request.Acknowledge());
+            case PAUSE -> submit(new Request.Pause("soak", Instant.now().plus(FAILOVER_PAUSE)));
+            case CHECKPOINT -> database.checkpoint(node);
+            case WAL_BURST -> database.execute(node, "SET synchronous_commit = local", WAL_BURST);
+            case LARGE_INSERT -> Thread.ofPlatform().daemon().start(() -> insertUntilHostIsLost(node));
+            case AWAIT_SUCCESSOR_OF -> {}
+        }
+    }
+
+    /// Returns the nodes that were being rewound when a fault occurred. Only a clone repairs a partial rewind.
+    Set<NodePlan> interruptedRewinds() {
+        return interruptedRewinds;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        testbed.await("replay throttling to end", () -> throttles.stream().noneMatch(Thread::isAlive));
+        TestDirectories.delete(slowArchiveMarker());
+        testbed.restore();
+    }
+
+    /// Reverts the round's settings. Every server must be running.
+    void resetSettings() {
+        if (slowArchive) {
+            database.cluster()
+                    .nodes()
+                    .forEach(node ->
+                            database.execute(node, "ALTER SYSTEM RESET restore_command", "SELECT pg_reload_conf()"));
+        }
+    }
+
+    private void noteRewinds() {
+        for (NodePlan node : database.cluster().nodes()) {
+            try {
+                if (Files.readString(testbed.fleet().folder().agentState(node).resolve("rebuilding"))
+                        .startsWith("rewind")) {
+                    interruptedRewinds.add(node);
+                }
+            } catch (IOException e) {
+                // The marker exists only during a rewind or clone.
+            }
+        }
+    }
+
+    /// The marker lets the fault end while the server does not accept connections.
+    private void slowArchive(NodePlan node) {
+        slowArchive = true;
+        Path marker = TestDirectories.create(slowArchiveMarker());
+        database.execute(
+                node,
+                "ALTER SYSTEM SET restore_command = 'test -e \"" + marker + "\" && sleep 1.5; false'",
+                "SELECT pg_reload_conf()");
+    }
+
+    private Path slowArchiveMarker() {
+        return testbed.fleet().folder().root().resolve("slow-archive");
+    }
+
+    private void throttleReplay(NodePlan node) {
+        while (!closed) {
+            List<Long> startup = processes(node, "startup");
+            Signal.CONT.sendTo(startup);
+            Signal.STOP.sendTo(startup);
+            LockSupport.parkNanos(REPLAY_PAUSE.toNanos());
+        }
+    }
+
+    private void insertUntilHostIsLost(NodePlan node) {
+        try {
+            database.execute(node, "BEGIN", LARGE_INSERT);
+        } catch (FleetException e) {
+            // The next step powers the host off.
+        }
+    }
+
+    private void cut(NodePlan node, List<NetworkHost> others) {
+        testbed.partitions().between(testbed.netHost(node), others);
+    }
+
+    private void submit(Request.Wish wish) {
+        failover.submit(database.cluster().name(), wish);
+    }
+
+    private void signal(Signal signal, NodePlan node, String title) {
+        List<Long> pids = processes(node, title);
+        if (pids.isEmpty()) {
+            throw new FleetException(node.label() + " has no process \"" + title + "\"");
+        }
+        signal.sendTo(pids);
+    }
+
+    private List<Long> processes(NodePlan node, String title) {
+        return new PostgresProcesses(testbed.fleet().folder().dataDirectory(node)).withTitle(": " + title);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.fleet.chaos.soak;
+
+import org.jspecify.annotations.NullMarked;
