@@ -47,7 +47,7 @@ final class BarePromotion {
         }
     }
 
-    private static void killGuardAndAgent(Host host) {
+    static void killGuardAndAgent(Host host) {
         if (host.isGuardRunning()) {
             host.kill(FaultTarget.GUARD);
         }

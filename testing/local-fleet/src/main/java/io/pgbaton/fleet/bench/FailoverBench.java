@@ -39,7 +39,10 @@ import picocli.CommandLine.Option;
             "--cold starts a new fleet for each round and fault (postmaster crash, switchover, host loss), with a client"
                     + " that writes every 10 ms. It compares the first fault after startup with the fifth, and with the"
                     + " time that PostgreSQL alone needs from pg_promote to the first write. It then kills the primary's"
-                    + " agent 20 times while 8 processes load the host, and counts the failovers. None is expected."
+                    + " agent 20 times while 8 processes load the host, and counts the failovers. None is expected.",
+            "",
+            "The last part, which --loaded selects, runs pgbench with 8 clients on 1 GB of data. It compares a switchover,"
+                    + " a postmaster crash and a host loss with a script that runs pg_ctl stop and pg_promote()."
         },
         mixinStandardHelpOptions = true)
 final class FailoverBench implements Runnable {
@@ -71,11 +74,34 @@ final class FailoverBench implements Runnable {
     @Option(names = "--only", paramLabel = "FAULT", description = "with --cold: ${COMPLETION-CANDIDATES}")
     private List<ColdFault> only = List.of(ColdFault.values());
 
-    @Option(names = "--logs", paramLabel = "DIR", description = "with --cold: save all log files in this directory")
+    @Option(
+            names = "--logs",
+            paramLabel = "DIR",
+            description = "with --cold or --loaded: save all log files in this directory")
     private @Nullable Path logs;
+
+    @Option(names = "--loaded", description = "measure only the faults under pgbench")
+    private boolean loaded;
+
+    @Option(
+            names = "--loaded-rounds",
+            paramLabel = "N",
+            description = "rounds under pgbench, of about 4 minutes each; 0 skips them (default: ${DEFAULT-VALUE})")
+    private int loadedRounds = 1;
 
     @Override
     public void run() {
+        int fewestRounds = loaded ? 1 : 0;
+        if (loadedRounds < fewestRounds) {
+            throw new FleetException("--loaded-rounds must be at least " + fewestRounds + ", not " + loadedRounds);
+        }
+        if (loaded && (cold || kinds.comparesBoth())) {
+            throw new FleetException("--loaded cannot be combined with --cold or --both");
+        }
+        if (loaded) {
+            showWithLoaded(List.of());
+            return;
+        }
         if (cold) {
             onFreshHosts();
             return;
@@ -115,10 +141,25 @@ final class FailoverBench implements Runnable {
                     SecurityCost.of(without.getLast(), with.getLast(), "at most 50 ms more")));
             return;
         }
-        List<FailoverRow> rows =
-                new FailoverRounds(rounds, shortened, kinds.secured().getFirst()).rows(FailoverFault.all());
-        List<List<String>> cells = new ArrayList<>(List.of(FailoverRow.HEADINGS));
-        rows.forEach(row -> cells.add(row.cells()));
+        showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured().getFirst()).rows(FailoverFault.all()));
+    }
+
+    /// Measures the faults under pgbench, and prints them below those of the idle database.
+    private void showWithLoaded(List<FailoverRow> idle) {
+        List<FailoverRow> rows = new ArrayList<>(idle);
+        List<List<String>> cells = new ArrayList<>();
+        if (!idle.isEmpty()) {
+            cells.add(FailoverRow.HEADINGS);
+            idle.forEach(row -> cells.add(row.cells()));
+        }
+        if (loadedRounds > 0) {
+            List<FailoverRow> busy = new LoadedRounds(
+                            loadedRounds, kinds.secured().getFirst(), Optional.ofNullable(logs), BenchSetup.stderr())
+                    .rows();
+            rows.addAll(busy);
+            cells.add(List.of());
+            cells.addAll(LoadedRounds.table(busy));
+        }
         bench.print(rows, cells);
         rows.forEach(row -> row.missed().forEach(what -> BenchSetup.stderr().println(row.fault() + ": " + what)));
     }

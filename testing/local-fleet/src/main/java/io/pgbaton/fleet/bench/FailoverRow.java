@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The results of all rounds of one fault. `conflicts` counts writes that prove a split-brain, and `missed` lists
-/// failed checks and missed time targets.
+/// failed checks and missed time targets. `loaded` holds each round of a fault under pgbench.
 public record FailoverRow(
         String fault,
         int rounds,
@@ -21,7 +21,8 @@ public record FailoverRow(
         long writesPerSecond,
         String aim,
         int missedRounds,
-        List<String> missed) {
+        List<String> missed,
+        List<LoadedSample> loaded) {
 
     public static final List<String> HEADINGS = List.of(
             "Fault",
@@ -55,7 +56,8 @@ public record FailoverRow(
                 Math.toIntExact(results.stream().filter(FailoverRow::missed).count()),
                 results.stream()
                         .flatMap(outcome -> Stream.concat(outcome.broken().stream(), outcome.late().stream()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     public List<String> cells() {
@@ -68,14 +70,18 @@ public record FailoverRow(
                 millis(wholeMedianMillis),
                 Long.toString(writesPerSecond),
                 aim,
-                missedRounds == 0 ? "passed" : "missed in " + missedRounds + " of " + rounds);
+                verdict());
+    }
+
+    String verdict() {
+        return missedRounds == 0 ? "passed" : "missed in " + missedRounds + " of " + rounds;
     }
 
     private static boolean missed(ScenarioResult outcome) {
         return !outcome.broken().isEmpty() || !outcome.late().isEmpty();
     }
 
-    private static String millis(long millis) {
+    static String millis(long millis) {
         return String.format(Locale.ROOT, "%,d ms", millis);
     }
 }
