@@ -4,17 +4,16 @@ import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -88,7 +87,7 @@ public final class ElectionResponder {
                                 PostgresVersion.ofNumber(open.status().version()));
             }
             steps.stepDone(FreezeAnswer.Step.RECEIVER);
-            FreezeAnswer.Position end = position(open.query().run());
+            FreezeAnswer.Position end = open.walEnd().read(server, open.query(), cluster.heartbeats()::publish);
             steps.stepDone(FreezeAnswer.Step.POSITION);
             return promised(move, end);
         } catch (SQLException | IOException e) {
@@ -159,21 +158,12 @@ public final class ElectionResponder {
                 || open.receivers().isRunning();
     }
 
-    /// `received` is the position flushed to disk. It is null if the server has not received WAL since it started,
-    /// and the replay position is used instead.
+    /// Returns the position that the server reports. After a restart, its WAL can extend further (rule F4a).
     public static FreezeAnswer.Position position(ServerStatus status) {
-        Heartbeat.Wal wal = status.wal();
-        Lsn replayed = orZero(wal.replayed());
-        Lsn flushed = wal.received() == null ? replayed : orZero(wal.received());
-        return new FreezeAnswer.Position(
-                wal.timeline(), flushed, replayed, status.receiver().replayBlockedBy());
+        return WalEnd.lowerBound(status.wal(), status.receiver().replayBlockedBy());
     }
 
     public static Optional<FreezeAnswer.Position> position(Observation observation) {
         return Optional.ofNullable(observation.status()).map(ElectionResponder::position);
-    }
-
-    private static Lsn orZero(@Nullable Lsn lsn) {
-        return lsn == null ? new Lsn(0) : lsn;
     }
 }

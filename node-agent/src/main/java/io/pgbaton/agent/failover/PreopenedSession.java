@@ -9,6 +9,7 @@ import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A connection to the server that is opened ahead of need. An election then does not wait for a connection, and a
@@ -25,7 +26,12 @@ public final class PreopenedSession {
     }
 
     /// An open connection and the status that was just read through it.
-    record Open(Connection connection, StatusQuery query, WalReceivers receivers, ServerStatus status) {}
+    record Open(
+            Connection connection,
+            StatusQuery query,
+            WalReceivers receivers,
+            WalEndReader walEnd,
+            ServerStatus status) {}
 
     /// Opens the connection while the agent is idle, and closes it when the server has stopped.
     public void maintain(Observation observation) {
@@ -54,6 +60,7 @@ public final class PreopenedSession {
                         current.connection(),
                         current.query(),
                         current.receivers(),
+                        current.walEnd(),
                         current.query().run());
                 open = current;
                 return current;
@@ -66,14 +73,14 @@ public final class PreopenedSession {
         return fresh;
     }
 
-    /// Like [#acquire], but retries while the server is starting.
-    Open await(Duration timeout) throws SQLException {
+    /// Like [#acquire], but retries until the timeout has passed and the server is not `recovering`.
+    Open await(Duration timeout, BooleanSupplier recovering) throws SQLException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 return acquire();
             } catch (SQLException e) {
-                if (System.nanoTime() > deadline) {
+                if (System.nanoTime() > deadline && !recovering.getAsBoolean()) {
                     throw e;
                 }
                 Pause.millis(20);
@@ -87,7 +94,7 @@ public final class PreopenedSession {
             StatusQuery query = new StatusQuery(connection, postgres::settingsBelowPrimary);
             WalReceivers receivers = new WalReceivers(connection);
             query.run();
-            return new Open(connection, query, receivers, query.run());
+            return new Open(connection, query, receivers, new WalEndReader(), query.run());
         } catch (SQLException e) {
             close(connection);
             throw e;

@@ -58,6 +58,7 @@ final class StandbySettingsRaise {
         if (!started.done()) {
             throw new IOException(started.message());
         }
-        return session.await(server.timeouts().promote());
+        Duration timeout = server.timeouts().promote();
+        return session.await(timeout, () -> server.observer().progress().isRecovering(timeout));
     }
 }

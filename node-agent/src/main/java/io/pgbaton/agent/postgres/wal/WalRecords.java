@@ -1,11 +1,15 @@
 package io.pgbaton.agent.postgres.wal;
 
+import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -19,6 +23,7 @@ public final class WalRecords {
     private static final int CRC_OFFSET = 20;
     private static final int ALIGNMENT = 8;
     private static final int XLOG_SWITCH = 0x40;
+    private static final int COPY_BYTES = 1 << 20;
 
     private final WalPages pages;
     private final ByteBuffer header = ByteBuffer.allocate(HEADER).order(ByteOrder.nativeOrder());
@@ -53,6 +58,34 @@ public final class WalRecords {
                 }
             }
             return Lsn.furthest(from, new Lsn(last));
+        }
+    }
+
+    /// Completes the first segment of `timeline` from the previous timeline's file, unless the WAL is `known` to
+    /// extend beyond the switch point. A WAL receiver streams that segment again from its start. If it is
+    /// interrupted, recovery prefers the incomplete file and ends before commits that the server has confirmed.
+    public static void completeFirstSegment(DataDirectory data, Timeline timeline, Lsn known) throws IOException {
+        TimelineHistory history = data.history(timeline);
+        Lsn fork = history.beginOf(timeline).orElse(null);
+        if (fork == null || known.compareTo(fork) > 0) {
+            return;
+        }
+        WalFiles files = WalFiles.of(data, timeline);
+        int length = (int) files.offsetOf(fork);
+        Lsn start = new Lsn(fork.bytes() - length);
+        Timeline parent = history.timelineAt(new Lsn(fork.bytes() - 1));
+        WalFiles parentFiles = files.forTimeline(parent);
+        if (length > 0
+                && Files.exists(files.segmentOf(start.bytes()))
+                && Files.exists(parentFiles.segmentOf(start.bytes()))
+                && end(data, timeline, fork, _ -> {}).compareTo(fork) < 0
+                && end(data, parent, fork, _ -> {}).compareTo(fork) >= 0) {
+            try (InputStream shared = Files.newInputStream(parentFiles.segmentOf(start.bytes()))) {
+                for (int done = 0; done < length; done += COPY_BYTES) {
+                    byte[] part = shared.readNBytes(Math.min(COPY_BYTES, length - done));
+                    files.append(new ByteArrayInputStream(part), new Lsn(start.bytes() + done));
+                }
+            }
         }
     }
 
