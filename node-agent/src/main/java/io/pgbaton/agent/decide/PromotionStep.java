@@ -68,7 +68,7 @@ public sealed interface PromotionStep {
         }
 
         /// Records the server's state and whether the current timeout has passed: the claim timeout before
-        /// `pg_promote` is called, `promote_check_timeout` after it.
+        /// `pg_promote` is called, and `promote_check_timeout` without progress after it.
         public Progress withObservation(boolean nowWritable, boolean deadlinePassed) {
             return new Progress(tail, armed, called, nowWritable, deadlinePassed);
         }
@@ -137,7 +137,7 @@ public sealed interface PromotionStep {
             return new Abandon("a newer election superseded the promotion");
         }
         return progress.timedOut()
-                ? new Abandon("the promotion did not complete within promote_check_timeout")
+                ? new Abandon("the promotion made no progress for promote_check_timeout")
                 : new Await();
     }
 }

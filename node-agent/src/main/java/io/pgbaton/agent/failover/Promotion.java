@@ -62,9 +62,11 @@ public final class Promotion {
     public MoveResult promote(Decision.Promote command) {
         try {
             PreopenedSession.Open found = session.acquire();
-            // Read the position first: a freshly restarted server does not report how much WAL it had received.
-            FreezeAnswer.Position end = ElectionResponder.position(found.status());
-            return new Attempt(command, settingsRaise.ensurePromotable(found), end).run();
+            FreezeAnswer.Position end = found.walEnd().read(server, found.query(), cluster.heartbeats()::publish);
+            try (PromotionSession promoting =
+                    new PromotionSession(server, session, settingsRaise.ensurePromotable(found))) {
+                return new Attempt(command, promoting, end).run();
+            }
         } catch (SQLException | IOException e) {
             session.discard();
             return failed(command, ServerContext.oneLine(e));
@@ -88,12 +90,13 @@ public final class Promotion {
         private long calledAtNanos;
         private PromotionStep.Progress progress;
 
-        Attempt(Decision.Promote command, PreopenedSession.Open open, FreezeAnswer.Position end) {
+        Attempt(Decision.Promote command, PromotionSession promotionSession, FreezeAnswer.Position end) {
             this.command = command;
-            this.promotionSession = new PromotionSession(server, session, open);
+            this.promotionSession = promotionSession;
             this.end = end;
             this.walEnd = end.furthest();
-            this.progress = PromotionStep.Progress.NONE.withObservation(isPrimary(open.status()), false);
+            this.progress =
+                    PromotionStep.Progress.NONE.withObservation(isPrimary(promotionSession.initialStatus()), false);
         }
 
         MoveResult run() throws SQLException, IOException {
@@ -149,7 +152,7 @@ public final class Promotion {
                 case PromotionStep.Call _ -> {
                     calledAtNanos = System.nanoTime();
                     progress = progress.withCall();
-                    promotionSession.promote();
+                    promotionSession.promote(walEnd);
                 }
                 case PromotionStep.Refuse _, PromotionStep.Yield _, PromotionStep.Fail _ -> {}
                 case PromotionStep.Abandon _, PromotionStep.Done _ -> {}
@@ -157,20 +160,15 @@ public final class Promotion {
         }
 
         private void fetch(Decision.Tail tail) {
-            WalTailFetch.Result fetched = new WalTailFetch(
-                            server.config().local(),
-                            cluster.peers(),
-                            server.directory(),
-                            cluster.decisions().log().view())
-                    .fetch(tail, end);
+            WalTailFetch.Result fetched = WalTailFetch.run(server, cluster, command.term(), tail, end);
             details.append("; ").append(fetched.message());
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());
-            if (fetched.bytes() > 0) {
-                walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
-                repeatPromise(List.of());
-            } else if (!fetched.complete()) {
+            walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
+            if (!fetched.complete()) {
                 repeatPromise(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 0)));
+            } else if (fetched.bytes() > 0) {
+                repeatPromise(List.of());
             }
         }
 
@@ -222,9 +220,7 @@ public final class Promotion {
             // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
-                boolean timedOut = System.nanoTime() - calledAtNanos
-                        > server.timeouts().promote().toNanos();
-                progress = progress.withObservation(isPrimary(promotionSession.poll(calledAtNanos)), timedOut);
+                progress = progress.withObservation(isPrimary(promotionSession.poll()), promotionSession.isStalled());
             } else {
                 progress = progress.withObservation(
                         progress.writable(), cluster.leases().now() > claimDeadline);
@@ -232,6 +228,7 @@ public final class Promotion {
         }
 
         private MoveResult done() throws IOException {
+            promotionSession.close();
             preparation.complete();
             Observation observation = server.observer().observe();
             cluster.heartbeats().publish();

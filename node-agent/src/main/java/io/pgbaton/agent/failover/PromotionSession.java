@@ -1,18 +1,23 @@
 package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.health.ProcessActivity;
 import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.health.WorkMeter;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import java.io.IOException;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The session that calls `pg_promote` and polls its progress. It reconnects if the connection is lost, and
 /// terminates sessions that block the promotion.
-final class PromotionSession {
+final class PromotionSession implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PromotionSession.class);
 
@@ -22,6 +27,9 @@ final class PromotionSession {
     private final StringBuilder terminatedSummary = new StringBuilder();
     private PreopenedSession.Open open;
     private BlockingSessions blockers;
+    private final ProcessActivity startup;
+    private @Nullable WorkMeter replay;
+    private long backlogBytes;
 
     PromotionSession(ServerContext server, PreopenedSession session, PreopenedSession.Open open) {
         this.server = server;
@@ -29,6 +37,7 @@ final class PromotionSession {
         this.initialStatus = open.status();
         this.open = open;
         this.blockers = blockersOf(open);
+        this.startup = new ProcessActivity(server.directory(), "startup");
     }
 
     private BlockingSessions blockersOf(PreopenedSession.Open found) {
@@ -44,13 +53,31 @@ final class PromotionSession {
         return open;
     }
 
-    void promote() throws SQLException {
+    /// `walEnd` is where replay is expected to end.
+    void promote(Lsn walEnd) throws SQLException {
+        backlogBytes = walEnd.bytesAheadOf(replayed(initialStatus));
+        replay = server.observer().progress().begin(WorkProgress.Activity.REPLAY);
         server.postgres().promote(open.connection());
     }
 
-    /// Returns the current status. `calledAtNanos` is when `pg_promote` was called.
-    ServerStatus poll(long calledAtNanos) throws SQLException, IOException {
-        ServerStatus status = queryStatus(calledAtNanos);
+    /// Whether the promotion has made no progress for `promote_check_timeout` (rule F9).
+    boolean isStalled() {
+        return replay != null && replay.isStalled(server.timeouts().promote());
+    }
+
+    private static Lsn replayed(ServerStatus status) {
+        return ElectionResponder.position(status).replayed();
+    }
+
+    /// Returns the current status, and records the progress of replay.
+    ServerStatus poll() throws SQLException, IOException {
+        ServerStatus status = queryStatus();
+        if (replay != null) {
+            replay.advance(replayed(status).bytesAheadOf(replayed(initialStatus)), backlogBytes);
+            if (startup.isBusy()) {
+                replay.markActive();
+            }
+        }
         if (status.receiver().settingsTooLow()) {
             // Replay found this after a pause or in the old primary's WAL tail. The next start raises the
             // settings.
@@ -63,23 +90,21 @@ final class PromotionSession {
     }
 
     /// A lost or blocked session does not stop the promotion. It is abandoned only if the server hangs or is down.
-    private ServerStatus queryStatus(long calledAtNanos) throws SQLException {
+    private ServerStatus queryStatus() throws SQLException {
         try {
             return open.query().run();
         } catch (SQLException e) {
             LOG.info("Reconnecting to check the progress of the promotion: {}", ServerContext.oneLine(e));
-            open = reconnect(calledAtNanos, e);
+            open = reconnect(e);
             terminatedSummary.append(blockers.summary());
             blockers = blockersOf(open);
             return open.status();
         }
     }
 
-    private PreopenedSession.Open reconnect(long calledAtNanos, SQLException cause) throws SQLException {
+    private PreopenedSession.Open reconnect(SQLException cause) throws SQLException {
         SQLException last = cause;
-        while (server.observer().observe().state() == ServerState.RUNNING
-                && System.nanoTime() - calledAtNanos
-                        < server.timeouts().promote().toNanos()) {
+        while (server.observer().observe().state() == ServerState.RUNNING && !isStalled()) {
             try {
                 return session.acquire();
             } catch (SQLException e) {
@@ -92,5 +117,13 @@ final class PromotionSession {
     /// Returns a clause about terminated sessions to append to a message.
     String terminatedSummary() {
         return terminatedSummary + blockers.summary();
+    }
+
+    /// Ends the progress report. The connection stays open.
+    @Override
+    public void close() {
+        if (replay != null) {
+            replay.close();
+        }
     }
 }

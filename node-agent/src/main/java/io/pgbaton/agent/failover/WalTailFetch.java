@@ -1,7 +1,9 @@
 package io.pgbaton.agent.failover;
 
+import io.pgbaton.agent.action.ClusterContext;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.health.WorkMeter;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;
@@ -9,8 +11,11 @@ import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.WorkProgress;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +30,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /// Fetches the WAL that remains on the old primary's disk and appends it to the local WAL (rule F5a). Recovery
 /// rereads `pg_wal` before it completes a promotion, so no restart is needed.
@@ -37,6 +43,8 @@ public final class WalTailFetch {
     private final PeerHttp http;
     private final DataDirectory directory;
     private final ClusterView view;
+    private long appended;
+    private boolean onlyPadding = true;
 
     WalTailFetch(AgentConfig.Local local, PeerHttp http, DataDirectory directory, ClusterView view) {
         this.view = view;
@@ -54,26 +62,66 @@ public final class WalTailFetch {
         }
     }
 
-    Result fetch(Decision.Tail tail, FreezeAnswer.Position position) {
-        long started = System.nanoTime();
-        String query = WalTailRequest.query(position);
+    /// Receives the number of downloaded bytes and the estimated total. Returns false to end the fetch.
+    interface Listener {
+        boolean advanced(long doneBytes, long totalBytes);
+    }
+
+    /// Fetches the tail for the promotion in `term`, and reports the progress in heartbeats.
+    static Result run(
+            ServerContext server,
+            ClusterContext cluster,
+            Term term,
+            Decision.Tail tail,
+            FreezeAnswer.Position position) {
+        ClusterView view = cluster.decisions().log().view();
+        try (WorkMeter meter = server.observer().progress().begin(WorkProgress.Activity.WAL_TAIL)) {
+            return new WalTailFetch(server.config().local(), cluster.peers(), server.directory(), view)
+                    .fetch(tail, position, (done, total) -> {
+                        meter.advance(done, total);
+                        return !cluster.decisions().log().supersedes(term);
+                    });
+        }
+    }
+
+    /// The parts before a failure stay in `pg_wal`.
+    Result fetch(Decision.Tail tail, FreezeAnswer.Position position, Listener listener) {
         try {
-            URI uri = URI.create(tail.url() + WalTailRequest.PATH + "?" + query);
-            Duration timeout = Duration.ofMillis(tail.timeoutMillis());
-            HttpURLConnection connection = http.open(new PeerHttp.Endpoint(tail.from(), uri), timeout, timeout);
-            if (local.secret().isSet()) {
-                connection.setRequestProperty(GrantMessage.SIGNATURE, WalTailRequest.sign(local.secret(), query));
-            }
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                return failed("node " + tail.from() + " returned HTTP " + connection.getResponseCode() + ": "
-                        + errorBody(connection));
-            }
-            try (InputStream body =
-                    new DeadlineInputStream(connection.getInputStream(), started + tail.timeoutMillis() * 1_000_000)) {
-                return verifyAndAppend(body, connection, query, position, cannotSign(tail.from()));
-            }
+            Lsn from = position.furthest();
+            Lsn until;
+            do {
+                until = WalTailRequest.endOfPart(from);
+                appended += fetchPart(tail, new FreezeAnswer.Position(position.timeline(), from, from), listener);
+                from = new Lsn(position.furthest().bytes() + appended);
+            } while (from.equals(until));
         } catch (IOException | IllegalArgumentException e) {
             return failed(ServerContext.oneLine(e));
+        }
+        return new Result(
+                true,
+                onlyPadding
+                        ? "no WAL of the old primary was missing"
+                        : "fetched " + appended + " more bytes of WAL from the old primary's disk",
+                Map.of("tail_bytes", Long.toString(appended)));
+    }
+
+    private long fetchPart(Decision.Tail tail, FreezeAnswer.Position position, Listener listener) throws IOException {
+        String query = WalTailRequest.query(position);
+        URI uri = URI.create(tail.url() + WalTailRequest.PATH + "?" + query);
+        Duration timeout = Duration.ofMillis(tail.timeoutMillis());
+        HttpURLConnection connection = http.open(new PeerHttp.Endpoint(tail.from(), uri), timeout, timeout);
+        if (local.secret().isSet()) {
+            connection.setRequestProperty(GrantMessage.SIGNATURE, WalTailRequest.sign(local.secret(), query));
+        }
+        if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            throw new IOException("node " + tail.from() + " returned HTTP " + connection.getResponseCode() + ": "
+                    + errorBody(connection));
+        }
+        String end = connection.getHeaderField(WalTailRequest.END);
+        long total = end == null ? 0 : appended + Lsn.parse(end).bytesAheadOf(position.furthest());
+        try (InputStream body = new Download(
+                connection.getInputStream(), timeout, bytes -> listener.advanced(appended + bytes, total))) {
+            return verifyAndAppend(body, connection, query, position, cannotSign(tail.from()));
         }
     }
 
@@ -86,8 +134,8 @@ public final class WalTailFetch {
                         .isPresent();
     }
 
-    /// Writes nothing to `pg_wal` until the download is complete and verified, because recovery would replay it.
-    private Result verifyAndAppend(
+    /// Writes nothing to `pg_wal` until the part is complete and verified, because recovery would replay it.
+    private long verifyAndAppend(
             InputStream body,
             HttpURLConnection connection,
             String query,
@@ -98,7 +146,7 @@ public final class WalTailFetch {
         Path staged = local.stateDirectory().resolve("tail");
         long freeBytes = Files.getFileStore(local.stateDirectory()).getUsableSpace();
         if (expectedBytes > freeBytes / 2) {
-            return failed("not enough disk space: two copies of " + expectedBytes + " bytes are needed, and "
+            throw new IOException("not enough disk space: two copies of " + expectedBytes + " bytes are needed, and "
                     + freeBytes + " bytes are free");
         }
         MessageDigest digest = WalTailRequest.digest();
@@ -106,25 +154,21 @@ public final class WalTailFetch {
             long bytes = Files.copy(new DigestInputStream(body, digest), staged, StandardCopyOption.REPLACE_EXISTING);
             // A chunked response has no length. If it is cut short, reading it fails.
             if (bytes != expectedBytes && !"chunked".equalsIgnoreCase(connection.getHeaderField("Transfer-Encoding"))) {
-                return failed("the download stopped after " + bytes + " of " + expectedBytes + " bytes");
+                throw new IOException("the download stopped after " + bytes + " of " + expectedBytes + " bytes");
             }
             String found = HexFormat.of().formatHex(digest.digest());
             if (!unsigned
                     && !WalTailRequest.isAuthentic(
                             local.secret(), query, found, connection.getHeaderField(GrantMessage.SIGNATURE))) {
-                return failed("the response is not signed with this cluster's cluster_secret");
+                throw new IOException("the response is not signed with this cluster's cluster_secret");
             }
             WalFiles files = WalFiles.of(directory, position.timeline());
             files.check(staged, position.furthest());
             try (InputStream stagedWal = Files.newInputStream(staged)) {
                 files.append(stagedWal, position.furthest());
             }
-            return new Result(
-                    true,
-                    isPadding(staged)
-                            ? "no WAL of the old primary was missing"
-                            : "fetched " + bytes + " more bytes of WAL from the old primary's disk",
-                    Map.of("tail_bytes", Long.toString(bytes)));
+            onlyPadding = onlyPadding && isPadding(staged);
+            return bytes;
         } finally {
             Files.deleteIfExists(staged);
         }
@@ -162,28 +206,44 @@ public final class WalTailFetch {
         }
     }
 
-    private static Result failed(String reason) {
+    private Result failed(String reason) {
         return new Result(
                 false,
                 "failed to fetch the remaining WAL from the old primary (" + reason + ")",
-                Map.of("tail_failed", reason));
+                appended == 0
+                        ? Map.of("tail_failed", reason)
+                        : Map.of("tail_failed", reason, "tail_bytes", Long.toString(appended)));
     }
 
-    /// Fails a read once the deadline for the whole download has passed.
-    private static final class DeadlineInputStream extends java.io.FilterInputStream {
-        private final long deadline;
+    /// Fails a read if the download has stalled. Less than a WAL page per timeout does not count as progress.
+    private static final class Download extends java.io.FilterInputStream {
+        private static final int MIN_PROGRESS_BYTES = 8192;
 
-        DeadlineInputStream(InputStream in, long deadline) {
+        private final Duration timeout;
+        private final LongPredicate advanced;
+        private long bytes;
+        private long advancedAt = System.nanoTime();
+
+        Download(InputStream in, Duration timeout, LongPredicate advanced) {
             super(in);
-            this.deadline = deadline;
+            this.timeout = timeout;
+            this.advanced = advanced;
         }
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
-            if (System.nanoTime() > deadline) {
-                throw new IOException("the download timed out");
+            int read = super.read(buffer, offset, length);
+            long pagesBefore = bytes / MIN_PROGRESS_BYTES;
+            bytes += Math.max(0, read);
+            if (read < 0 || bytes / MIN_PROGRESS_BYTES > pagesBefore) {
+                advancedAt = System.nanoTime();
+            } else if (System.nanoTime() - advancedAt > timeout.toNanos()) {
+                throw new IOException("the download made no progress for " + timeout.toMillis() + " ms");
             }
-            return super.read(buffer, offset, length);
+            if (!advanced.test(bytes)) {
+                throw new IOException("a newer election superseded the promotion");
+            }
+            return read;
         }
     }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.WalTailRequest;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalFiles;
+import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.agent.tls.ClusterSecret;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
@@ -52,8 +53,11 @@ final class WalTailEndpoint {
             Timeline requested = request.parameter("timeline")
                     .map(number -> new Timeline(Long.parseLong(number)))
                     .orElse(last);
+            Lsn until = request.parameter("until").map(Lsn::parse).orElse(new Lsn(Long.MAX_VALUE));
+            Lsn end = WalRecords.estimateEnd(directory, last, from);
             return requested.equals(last)
-                    ? streamTail(WalFiles.of(directory, last), from, digest -> signature(request.query(), digest))
+                    ? streamTail(
+                            WalFiles.of(directory, last), from, until, digest -> headers(request.query(), digest, end))
                     : WebResponse.text(409, "this node's WAL ends on timeline " + last + ", not " + requested + "\n");
         } catch (IllegalArgumentException e) {
             return WebResponse.text(400, "expected the parameters from=LSN and timeline=NUMBER\n");
@@ -62,21 +66,26 @@ final class WalTailEndpoint {
 
     /// Reads the WAL once before responding, so that a read error cannot be mistaken for the end of the WAL and
     /// lead to a promotion. `signatureHeaders` builds the headers from the SHA-256 of the content.
-    static WebResponse streamTail(WalFiles files, Lsn from, Function<String, Map<String, String>> signatureHeaders) {
+    static WebResponse streamTail(
+            WalFiles files, Lsn from, Lsn until, Function<String, Map<String, String>> signatureHeaders) {
         MessageDigest digest = WalTailRequest.digest();
         try {
-            long length = files.copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest), from);
-            return WebResponse.streamed(length, out -> files.copyTo(out, from))
+            long length = files.copyTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest), from, until);
+            return WebResponse.streamed(length, out -> files.copyTo(out, from, until))
                     .withHeaders(signatureHeaders.apply(HexFormat.of().formatHex(digest.digest())));
         } catch (IOException e) {
             return WebResponse.text(500, "cannot read this node's WAL: " + e.getMessage() + "\n");
         }
     }
 
-    private Map<String, String> signature(String query, String digest) {
+    private Map<String, String> headers(String query, String digest, Lsn end) {
         ClusterSecret secret = config.local().secret();
         return secret.isSet()
-                ? Map.of(GrantMessage.SIGNATURE, WalTailRequest.signResponse(secret, query, digest))
-                : Map.of();
+                ? Map.of(
+                        WalTailRequest.END,
+                        end.toString(),
+                        GrantMessage.SIGNATURE,
+                        WalTailRequest.signResponse(secret, query, digest))
+                : Map.of(WalTailRequest.END, end.toString());
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.peer;
 
 import io.pgbaton.agent.tls.ClusterSecret;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,11 +15,23 @@ public final class WalTailRequest {
 
     public static final String PATH = "/wal";
 
+    /// The header with the estimated end of the WAL. It is used only to show progress.
+    public static final String END = "X-Pgbaton-Wal-End";
+
+    private static final long PART_BYTES = 8 << 20;
+
     private WalTailRequest() {}
 
-    /// Builds the query string.
+    /// Returns where the part that starts at `from` ends. Each part is read twice and staged, so that neither the time
+    /// to the first byte nor the disk space may depend on the size of the tail.
+    public static Lsn endOfPart(Lsn from) {
+        return new Lsn(from.bytes() - from.bytes() % PART_BYTES + PART_BYTES);
+    }
+
+    /// Builds the query string for one part. An older agent ignores `until` and sends the whole tail.
     public static String query(FreezeAnswer.Position position) {
-        return "from=" + position.furthest() + "&timeline=" + position.timeline() + "&nonce=" + UUID.randomUUID();
+        return "from=" + position.furthest() + "&timeline=" + position.timeline() + "&until="
+                + endOfPart(position.furthest()) + "&nonce=" + UUID.randomUUID();
     }
 
     public static String sign(ClusterSecret secret, String query) {

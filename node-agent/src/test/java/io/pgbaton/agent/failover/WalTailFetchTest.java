@@ -129,10 +129,10 @@ class WalTailFetchTest {
 
             assertRefused(
                     new WalTailFetch(config().local(), http, data(), viewWithPeerUrl("http://db1:8009"))
-                            .fetch(source, position()),
+                            .fetch(source, position(), (_, _) -> true),
                     NOT_SIGNED);
             assertThat(new WalTailFetch(config().local(), http, data(), viewWithPeerUrl(null))
-                            .fetch(source, position())
+                            .fetch(source, position(), (_, _) -> true)
                             .complete())
                     .isTrue();
             assertThat(segment()).hasBinaryContent(primarySegment());
@@ -190,7 +190,7 @@ class WalTailFetchTest {
                             new PeerHttp(config, Optional.empty()),
                             data(),
                             viewWithPeerUrl("http://db1:8009"))
-                    .fetch(source, position());
+                    .fetch(source, position(), (_, _) -> true);
         }
     }
 

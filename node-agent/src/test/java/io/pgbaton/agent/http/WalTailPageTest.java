@@ -40,6 +40,17 @@ class WalTailPageTest {
         assertThat(new String(broken.body(), StandardCharsets.UTF_8)).contains("cannot read this node's WAL");
     }
 
+    @Test
+    void removedSegmentIsNotTreatedAsEndOfWal(@TempDir Path data) throws Exception {
+        Files.write(
+                Files.createDirectories(data.resolve("pg_wal")).resolve("000000010000000000000001"), new byte[PAGE]);
+
+        HttpResponse<byte[]> response = respond(WalFiles.of(new DataDirectory(data), new Timeline(1)));
+
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(new String(response.body(), StandardCharsets.UTF_8)).contains("has been removed");
+    }
+
     private static HttpResponse<byte[]> respond(WalFiles files) throws Exception {
         WebRoutes site = new WebRoutes() {
             @Override
@@ -49,7 +60,8 @@ class WalTailPageTest {
 
             @Override
             public WebResponse handle(WebRequest request) {
-                return WalTailEndpoint.streamTail(files, new Lsn(0), digest -> Map.of("X-Digest", digest));
+                return WalTailEndpoint.streamTail(
+                        files, new Lsn(0), new Lsn(Long.MAX_VALUE), digest -> Map.of("X-Digest", digest));
             }
         };
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

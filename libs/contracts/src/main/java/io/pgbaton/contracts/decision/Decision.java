@@ -112,9 +112,9 @@ public sealed interface Decision {
         }
     }
 
-    /// The remaining WAL of the old primary, fetched from its agent at `url` for at most `timeoutMillis` (rule
-    /// F5a). A candidate that cannot fetch a `required` tail completely gives up the term, so that the old primary
-    /// can be selected again.
+    /// The remaining WAL of the old primary, fetched from its agent at `url` (rule F5a). The fetch fails after
+    /// `timeoutMillis` without progress. A candidate that cannot fetch a `required` tail completely gives up the
+    /// term, so that the old primary can be selected again.
     record Tail(NodeId from, String url, long timeoutMillis, boolean required) {}
 
     /// Makes the node stream from `upstream` (rule F8). This needs a reload, but no restart.

@@ -91,18 +91,33 @@ public final class WalFiles {
 
     /// Copies the WAL from `from` to the end of the last page whose header has the expected address. Recycled
     /// and unwritten pages have a different address. The zeros that pad a segment after a WAL switch are
-    /// copied too.
-    public long copyTo(OutputStream out, Lsn from) throws IOException {
+    /// copied too. The copy ends early at the first page that starts at or after `until`.
+    public long copyTo(OutputStream out, Lsn from, Lsn until) throws IOException {
+        if (isRemoved(from)) {
+            throw new IOException("the segment " + nameAt(from) + " has been removed");
+        }
         long at = from.bytes();
         long copied = 0;
         ByteBuffer page = ByteBuffer.allocate(PAGE).order(ByteOrder.nativeOrder());
-        while (readPage(page, at - at % PAGE)) {
+        while (at < until.bytes() && readPage(page, at - at % PAGE)) {
             int skipped = (int) (at % PAGE);
             out.write(page.array(), skipped, PAGE - skipped);
             copied += PAGE - skipped;
             at += PAGE - skipped;
         }
         return copied;
+    }
+
+    /// A missing segment is the end of the WAL only if no later one exists.
+    private boolean isRemoved(Lsn at) throws IOException {
+        if (Files.exists(segmentOf(at.bytes()))) {
+            return false;
+        }
+        String missing = nameAt(at);
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString())
+                    .anyMatch(name -> SEGMENT_NAME.matcher(name).matches() && name.compareTo(missing) > 0);
+        }
     }
 
     private boolean readPage(ByteBuffer page, long address) throws IOException {
@@ -176,7 +191,7 @@ public final class WalFiles {
     /// number of bytes written.
     public long append(InputStream tail, Lsn from) throws IOException {
         long at = from.bytes();
-        byte[] buffer = new byte[PAGE];
+        byte[] buffer = new byte[16 * PAGE];
         for (int read = tail.read(buffer); read >= 0; read = tail.read(buffer)) {
             for (int done = 0; done < read; ) {
                 long leftInSegment = segmentSize - at % segmentSize;

@@ -48,7 +48,7 @@ class WalFilesTest {
         // before the switch record, within the padding, and at the start of the next segment
         for (Lsn from : new Lsn[] {FROM, new Lsn(3 * PAGE), new Lsn(4 * PAGE)}) {
             ByteArrayOutputStream copy = new ByteArrayOutputStream();
-            assertThat(files.copyTo(copy, from)).isEqualTo(5 * PAGE - from.bytes());
+            assertThat(files.copyTo(copy, from, new Lsn(Long.MAX_VALUE))).isEqualTo(5 * PAGE - from.bytes());
             files.check(Files.write(directory.resolve("tail"), copy.toByteArray()), from);
         }
     }
@@ -57,11 +57,13 @@ class WalFilesTest {
     void copiesZerosOnlyIfSegmentIsFinished() throws IOException {
         WalFiles files = switchedSegment();
         Files.write(directory.resolve("000000010000000000000001"), new byte[4 * PAGE]);
-        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM)).isEqualTo(2 * PAGE - FROM.bytes());
+        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM, new Lsn(Long.MAX_VALUE)))
+                .isEqualTo(2 * PAGE - FROM.bytes());
 
         Path status = Files.createDirectory(directory.resolve("archive_status"));
         Files.createFile(status.resolve("000000010000000000000000.ready"));
-        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM)).isEqualTo(4 * PAGE - FROM.bytes());
+        assertThat(files.copyTo(new ByteArrayOutputStream(), FROM, new Lsn(Long.MAX_VALUE)))
+                .isEqualTo(4 * PAGE - FROM.bytes());
     }
 
     private WalFiles switchedSegment() throws IOException {
