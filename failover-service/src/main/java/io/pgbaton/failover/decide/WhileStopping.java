@@ -83,12 +83,18 @@ public final class WhileStopping {
             waitForPoolers();
             return;
         }
-        boolean timedOut = situation.phaseLasted(situation.rules().timeouts().switchover());
+        Duration timeout = situation.rules().timeouts().switchover();
+        boolean checkpointing = situation
+                .of(situation.primary())
+                .heartbeat()
+                .map(heartbeat -> heartbeat.server().progress())
+                .filter(progress -> progress.advancedWithin(timeout))
+                .isPresent();
+        boolean timedOut = situation.phaseLasted(timeout) && !checkpointing;
         if (timedOut && isWritable()) {
             abort(
                     Reason.SWITCHOVER_TIMED_OUT,
-                    situation.primaryName() + " is still writable after "
-                            + situation.rules().timeouts().switchover().toSeconds() + " s");
+                    situation.primaryName() + " is still writable after " + timeout.toSeconds() + " s");
         } else if (!timedOut && situation.isDue(Milestone.of(Milestone.Kind.FENCE_SENT), FENCE_RESEND_INTERVAL)) {
             SwitchoverStart.fence(situation, draft);
         }

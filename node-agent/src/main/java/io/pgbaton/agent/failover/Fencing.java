@@ -12,7 +12,6 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -27,9 +26,8 @@ public final class Fencing {
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    /// Clients wait during the stop, for at most 30 s behind PgBouncer. The checkpoint runs beforehand, so a longer
-    /// stop means a hung server or a standby that is not receiving WAL. WAL that the standbys then lack is fetched
-    /// from disk.
+    /// Clients wait during the stop. If it takes longer and the checkpointer is idle, the server is hung or a standby
+    /// is not receiving WAL. WAL that the standbys then lack is fetched from disk.
     private static final Duration MAX_CLEAN_STOP = Duration.ofSeconds(15);
 
     private static final Logger LOG = LoggerFactory.getLogger(Fencing.class);
@@ -53,7 +51,9 @@ public final class Fencing {
     /// in the middle of a clean stop when the lease expires.
     public MoveResult fence(Move.Fence fence) {
         if (fence.how() == Move.ShutdownMode.CLEAN) {
-            checkpointFirst();
+            try (HandoverCheckpoints checkpoints = new HandoverCheckpoints(server)) {
+                checkpoints.runBeforeShutdown(() -> isStillRequested(fence));
+            }
             if (!isStillRequested(fence)) {
                 LOG.info("Not stopping PostgreSQL: the switchover was abandoned");
                 return MoveResult.PREEMPTED;
@@ -83,7 +83,10 @@ public final class Fencing {
         Set<String> standbys = log.view().members().stream()
                 .map(member -> member.profile().name())
                 .collect(Collectors.toSet());
-        server.postgres().handOver(standbys, cleanStopTimeout());
+        try (HandoverCheckpoints checkpoints = new HandoverCheckpoints(server)) {
+            server.postgres().handOver(standbys, cleanStopTimeout());
+            checkpoints.awaitShutdownCheckpoint(cleanStopTimeout());
+        }
         boolean restarts = log.view().phase() instanceof Phase.Stopping(Phase.Switchover switchover)
                 && log.self().equals(switchover.to());
         if (restarts
@@ -106,15 +109,6 @@ public final class Fencing {
                 .pending(Decision.Fence.class)
                 .filter(request -> request.term().isAtLeast(fence.term()))
                 .isPresent();
-    }
-
-    /// Runs a checkpoint while clients can still work, so that the shutdown checkpoint has little to write.
-    private void checkpointFirst() {
-        try {
-            server.postgres().checkpoint(server.timeouts().shutdown());
-        } catch (SQLException e) {
-            LOG.info("Failed to run a checkpoint before the shutdown: {}", ServerContext.oneLine(e));
-        }
     }
 
     private boolean isRecorded(Term term) {
