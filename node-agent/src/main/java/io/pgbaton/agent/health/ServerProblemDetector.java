@@ -1,6 +1,7 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Determines the cause of an unhealthy observation from what is known on this host.
 public final class ServerProblemDetector {
@@ -25,6 +27,7 @@ public final class ServerProblemDetector {
     private long startingSince = -1;
     private long cancelledSince = -1;
     private long replayHeldAt = Long.MIN_VALUE;
+    private @Nullable Lsn lastReplayed;
 
     /// The sources of causes.
     ///
@@ -79,7 +82,12 @@ public final class ServerProblemDetector {
     /// Returns the most important current problem, if any. `nowMillis` is monotonic.
     public Optional<ServerProblem> detect(Observation observation, long nowMillis) {
         stall = stall.update(observation, nowMillis);
-        replayHeldAt = isReplayHeld(observation) ? nowMillis : replayHeldAt;
+        Lsn replayed =
+                observation.status() == null ? null : observation.status().wal().replayed();
+        boolean advanced = lastReplayed != null && replayed != null && replayed.compareTo(lastReplayed) > 0;
+        lastReplayed = replayed;
+        // The WAL receiver starts only after the local WAL has been replayed.
+        replayHeldAt = advanced || isReplayHeld(observation) ? nowMillis : replayHeldAt;
         startingSince =
                 observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
         return switch (observation.state()) {
