@@ -57,7 +57,8 @@ public final class StatusReport {
                 StatusText.of(now, node),
                 reported,
                 now.vitals(node).map(ServerVitals::pendingRestart).orElse(List.of()),
-                exclusion(now.view(), node));
+                exclusion(now.view(), node),
+                now.isReporting(node) && !now.isStale() ? state.progress().orElse(null) : null);
     }
 
     private static NodeStatus.@Nullable Exclusion exclusion(ClusterView view, NodeId node) {

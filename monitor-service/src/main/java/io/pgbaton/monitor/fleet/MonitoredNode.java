@@ -11,6 +11,7 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,6 +157,13 @@ public record MonitoredNode(
     /// Returns the progress of a running clone.
     public Optional<Copying> copying() {
         return heartbeat().map(heartbeat -> heartbeat.server().copying());
+    }
+
+    /// Returns the progress of any long-running work, including a clone.
+    public Optional<WorkProgress> progress() {
+        return copying()
+                .map(WorkProgress::of)
+                .or(() -> heartbeat().map(heartbeat -> heartbeat.server().progress()));
     }
 
     public Optional<Heartbeat.Replication> replication() {

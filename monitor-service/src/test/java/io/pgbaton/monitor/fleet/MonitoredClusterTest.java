@@ -6,14 +6,17 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.diagnose.Diagnosis;
+import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import java.time.Duration;
@@ -106,6 +109,27 @@ class MonitoredClusterTest {
 
         assertThat(StatusText.of(crashed.at(NOW), N2.id())).isEqualTo("- failed");
         assertThat(StatusText.of(hung.at(NOW), N2.id())).isEqualTo("? running");
+    }
+
+    @Test
+    void showsProgressAndEstimateWhileNodeReports() {
+        Heartbeat starting = N2.withState(2, ServerState.STARTING);
+        WorkProgress progress = new WorkProgress("replay", 430, 1_000, 3, 0);
+        MonitoredCluster replaying = running.with(
+                new Heartbeat(
+                        starting.cluster(),
+                        starting.node(),
+                        starting.beat(),
+                        starting.standing(),
+                        new Heartbeat.Server(ServerState.STARTING, null, null, null, null, null, null, progress)),
+                NOW);
+
+        assertThat(StatusReport.of(replaying.at(NOW)).nodes())
+                .extracting(NodeStatus::notes)
+                .containsOnlyOnce("replaying WAL, 43 %, about 3 min left");
+        assertThat(StatusReport.of(replaying.at(NOW.plusSeconds(60))).nodes())
+                .extracting(NodeStatus::notes)
+                .containsOnly("");
     }
 
     @Test

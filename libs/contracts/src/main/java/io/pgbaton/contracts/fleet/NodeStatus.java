@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -24,7 +25,8 @@ public record NodeStatus(
         String status,
         Reported reported,
         List<String> pendingRestart,
-        @Nullable Exclusion exclusion) {
+        @Nullable Exclusion exclusion,
+        @Nullable WorkProgress progress) {
 
     /// The `status` while the monitor has no current data from Kafka.
     public static final String UNKNOWN = "? unreachable or unknown";
@@ -32,6 +34,17 @@ public record NodeStatus(
     @JsonCreator
     public NodeStatus {
         pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
+    }
+
+    public NodeStatus(
+            NodeId node,
+            NodeProfile profile,
+            Role role,
+            String status,
+            Reported reported,
+            List<String> pendingRestart,
+            @Nullable Exclusion exclusion) {
+        this(node, profile, role, status, reported, pendingRestart, exclusion, null);
     }
 
     public NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
@@ -44,15 +57,17 @@ public record NodeStatus(
         STANDBY_SITE
     }
 
-    /// Describes the exclusion and the parameters that need a restart. Empty if there are none.
+    /// Describes the running work, the exclusion and the parameters that need a restart. Empty if there are none.
     public String notes() {
         Stream<String> restart = pendingRestart.isEmpty()
                 ? Stream.empty()
                 : Stream.of("pending restart: " + String.join(", ", pendingRestart));
-        return Stream.concat(
+        return Stream.of(
+                        Stream.ofNullable(progress).map(WorkProgress::describe),
                         Stream.ofNullable(exclusion)
                                 .map(why -> why.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
                         restart)
+                .flatMap(notes -> notes)
                 .collect(Collectors.joining("; "));
     }
 
