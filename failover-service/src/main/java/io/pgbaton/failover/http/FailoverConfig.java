@@ -79,12 +79,12 @@ interface FailoverConfig {
         @WithDefault("500ms")
         Duration electionTimeout();
 
-        /// How long a candidate has to become primary before a new election opens.
+        /// How long a promotion may make no progress before a new election opens.
         @WithName("promotion-timeout")
         @WithDefault("30s")
         Duration promotionTimeout();
 
-        /// How long a switchover waits for the primary to shut down cleanly.
+        /// How long a switchover waits for the primary to shut down, unless its checkpoint makes progress.
         @WithName("switchover-timeout")
         @WithDefault("60s")
         Duration switchoverTimeout();
@@ -122,7 +122,7 @@ interface FailoverConfig {
         @WithDefault("256MiB")
         String switchoverSpareWal();
 
-        /// How long the chosen standby may spend fetching the WAL tail from the old primary's host.
+        /// How long the copy of the old primary's WAL tail may make no progress.
         @WithName("tail-rescue-timeout")
         @WithDefault("2s")
         Duration tailRescueTimeout();
