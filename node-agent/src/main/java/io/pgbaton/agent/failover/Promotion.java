@@ -83,8 +83,7 @@ public final class Promotion {
         private final FreezeAnswer.Position end;
         private final StringBuilder details = new StringBuilder();
         private final Map<String, String> data = new HashMap<>();
-        private final long claimDeadline =
-                cluster.leases().now() + cluster.leases().rules().claimTimeout();
+        private long claimDeadline = nextClaimDeadline();
         private Lsn walEnd;
         private boolean prepared;
         private long calledAtNanos;
@@ -118,6 +117,10 @@ public final class Promotion {
                     execute(step);
                 }
             }
+        }
+
+        private long nextClaimDeadline() {
+            return cluster.leases().now() + cluster.leases().rules().claimTimeout();
         }
 
         private PromotionStep.Snapshot snapshot() {
@@ -164,6 +167,7 @@ public final class Promotion {
             details.append("; ").append(fetched.message());
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());
+            claimDeadline = nextClaimDeadline();
             walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
             if (!fetched.complete()) {
                 repeatPromise(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 0)));
@@ -192,6 +196,7 @@ public final class Promotion {
         private void accept() throws SQLException, IOException {
             ClusterView view = cluster.decisions().log().view();
             prepareOnce(view);
+            claimDeadline = nextClaimDeadline();
             cluster.durable().change(standing -> standing.promise(command.term()));
             LeaseClock.Leadership leadership = new LeaseClock.Leadership(
                     command.term(),
