@@ -6,8 +6,10 @@ import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.TargetedRecovery;
+import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.sql.SQLException;
 
 /// The server-related dependencies of a move: the local server, its directories and its observer.
@@ -31,6 +33,7 @@ public record ServerContext(
                 message == null ? e.toString() : message.lines().findFirst().orElse(e.toString());
         return switch (e) {
             case SQLException _ -> line;
+            case AccessDeniedException _ -> FileErrors.describe(e);
             case IOException _ -> e.getClass().getSimpleName().replace("Exception", "") + ": " + line;
             default -> line;
         };

@@ -9,6 +9,7 @@ import io.pgbaton.agent.postgres.PreservedFiles;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.ShellWords;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
@@ -91,7 +92,7 @@ public final class Cloner {
         } catch (SQLException e) {
             return Outcome.failed("cannot query the source server's files and tablespaces: " + e.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            return Outcome.failed("cannot create the copy: " + e.getMessage());
+            return Outcome.failed("cannot create the copy: " + FileErrors.describe(e));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -9,11 +11,16 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Operations on directory trees. Symbolic links are not followed.
 public final class DirectoryTrees {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryTrees.class);
 
     private DirectoryTrees() {}
 
@@ -49,5 +56,38 @@ public final class DirectoryTrees {
 
     public static void move(Path from, Path to) throws IOException {
         AtomicFiles.move(from, to);
+    }
+
+    /// Deletes as much of an obsolete tree as possible, and renames the rest so that the name is free. Files of
+    /// another user must not keep a node down.
+    static void discard(Path root) throws IOException {
+        Optional<IOException> failure = deleteWherePossible(root);
+        if (failure.isPresent()) {
+            Path remains = root.resolveSibling(root.getFileName() + "-" + System.currentTimeMillis());
+            move(root, remains);
+            LOG.warn(
+                    "Failed to delete all of the old data: {}. Delete {} as root.",
+                    FileErrors.describe(failure.get()),
+                    remains);
+        }
+    }
+
+    /// Returns the first failure.
+    private static Optional<IOException> deleteWherePossible(Path path) {
+        Optional<IOException> first = Optional.empty();
+        try {
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
+                    for (Path entry : entries) {
+                        Optional<IOException> failure = deleteWherePossible(entry);
+                        first = first.or(() -> failure);
+                    }
+                }
+            }
+            Files.deleteIfExists(path);
+            return Optional.empty();
+        } catch (IOException e) {
+            return first.or(() -> Optional.of(e));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.pgbaton.agent.clone;
 
 import io.pgbaton.agent.state.DurableFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -66,7 +67,7 @@ public sealed interface StagingArea {
         public void install() throws IOException {
             Path replaced = sibling(REPLACED);
             if (Files.exists(directory)) {
-                DirectoryTrees.delete(replaced);
+                removeReplaced(replaced);
                 DirectoryTrees.move(directory, replaced);
             }
             DirectoryTrees.move(copy(), directory);
@@ -132,7 +133,14 @@ public sealed interface StagingArea {
                 DirectoryTrees.move(directory.resolve(VERSION), replaced.resolve(VERSION));
             }
             for (Path old : dataEntries()) {
-                DirectoryTrees.move(old, replaced.resolve(old.getFileName()));
+                try {
+                    DirectoryTrees.move(old, replaced.resolve(old.getFileName()));
+                } catch (AccessDeniedException e) {
+                    // Another user's directory can be renamed, but not moved to a different parent.
+                    Path renamed = directory.resolve(REPLACED + "-" + old.getFileName());
+                    DirectoryTrees.move(old, renamed);
+                    DirectoryTrees.discard(renamed);
+                }
             }
         }
 
@@ -165,7 +173,7 @@ public sealed interface StagingArea {
             boolean interrupted = Files.exists(replaced) && !Files.exists(directory.resolve(VERSION));
             if (interrupted) {
                 for (Path entry : dataEntries()) {
-                    DirectoryTrees.delete(entry);
+                    DirectoryTrees.discard(entry);
                 }
             }
             DirectoryTrees.delete(copy());
@@ -175,7 +183,7 @@ public sealed interface StagingArea {
         private Iterable<Path> dataEntries() throws IOException {
             return DirectoryTrees.entries(directory).stream()
                     .filter(entry -> !entry.endsWith(COPY)
-                            && !entry.endsWith(REPLACED)
+                            && !entry.getFileName().toString().startsWith(REPLACED)
                             && !entry.endsWith(TargetLayout.LOST_AND_FOUND))
                     .toList();
         }
@@ -185,7 +193,7 @@ public sealed interface StagingArea {
     private static void removeReplaced(Path replaced) throws IOException {
         if (Files.exists(replaced)) {
             CopySeal.seal(replaced);
-            DirectoryTrees.delete(replaced);
+            DirectoryTrees.discard(replaced);
         }
     }
 }

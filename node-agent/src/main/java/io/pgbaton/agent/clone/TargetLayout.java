@@ -95,7 +95,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
             if ((names.contains(name) || replaced.test(name))
                     && !name.equals(TargetDirectory.COPY)
                     && !name.equals(LOST_AND_FOUND)) {
-                DirectoryTrees.delete(old);
+                DirectoryTrees.discard(old);
             }
         }
         for (Path entry : newEntries) {
