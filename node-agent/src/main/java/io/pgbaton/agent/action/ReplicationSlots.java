@@ -3,6 +3,7 @@ package io.pgbaton.agent.action;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.RetentionRules;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ReadinessQuery;
@@ -222,7 +223,7 @@ public final class ReplicationSlots implements Runnable {
             while (row.next()) {
                 String slot = row.getString(1);
                 long retainedBytes = Math.max(0, row.getLong(3));
-                if (row.getBoolean(4)) {
+                if (row.getBoolean(4) && !slot.equals(RetentionRules.SLOT)) {
                     existing.add(new SlotPlan.Slot(slot, row.getBoolean(2)));
                     bytes.put(slot, retainedBytes);
                 }

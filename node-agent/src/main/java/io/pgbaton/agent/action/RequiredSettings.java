@@ -29,6 +29,7 @@ public final class RequiredSettings {
     private final InheritedSettingsRepair inheritedSettings;
     private final InheritedSettingsRepair.SessionSupplier session;
     private final ClusterMarker marker;
+    private final WalRetention retention;
     private final UpstreamSettingsRefresh refresh;
     private final SynchronizedStandbySlots synchronizedSlots;
     private @Nullable Role appliedFor;
@@ -45,6 +46,7 @@ public final class RequiredSettings {
                 server.config(), () -> cluster.decisions().log().view());
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
         this.marker = new ClusterMarker(server, cluster.events());
+        this.retention = new WalRetention(server, cluster.decisions());
         this.refresh = new UpstreamSettingsRefresh(server, replicationSettings);
         this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
@@ -68,6 +70,7 @@ public final class RequiredSettings {
             boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY))
                     && observation.status() != null;
             if (responding && view.primary().isPresent() && !server.isRestoring()) {
+                retention.maintain();
                 apply(observation, view);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {

@@ -65,7 +65,7 @@ public record SlotPlan(List<String> create, List<String> drop) {
     }
 
     /// A member without an upstream streams from the primary.
-    private static boolean streamsFrom(ClusterView view, ClusterView.Member member, NodeId self) {
+    static boolean streamsFrom(ClusterView view, ClusterView.Member member, NodeId self) {
         NodeId upstream = member.upstream() == null ? view.primary().orElseThrow() : member.upstream();
         return !member.node().equals(self) && !view.isPrimary(member.node()) && upstream.equals(self);
     }
