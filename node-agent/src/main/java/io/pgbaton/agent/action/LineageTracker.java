@@ -34,9 +34,14 @@ public final class LineageTracker {
         change(current -> current.resolveAttempt(now));
     }
 
-    /// Called before the data directory is replaced.
+    /// Called when the data directory has been replaced, before its server may start.
     public void forget() {
         change(_ -> Lineage.UNKNOWN);
+    }
+
+    /// Records that the data directory was copied from the view's primary, which is on `timeline`.
+    public void recordCopy(ClusterView view, Timeline timeline) {
+        change(current -> current.attachedUnder(view, timeline));
     }
 
     public void update(DecisionLog log, Observation observation) {

@@ -18,6 +18,9 @@ public sealed interface MoveResult {
     MoveResult DONE = new Done();
     MoveResult PREEMPTED = new Preempted();
 
+    /// The server does not accept connections yet. The control loop watches its recovery without a time limit.
+    MoveResult RECOVERING = new Retry(250);
+
     static MoveResult failed(String reason) {
         return new Failed(reason);
     }

@@ -17,6 +17,9 @@ final class SourceFiles {
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
+    /// `pg_tablespace_size` examines every file of the tablespace.
+    private static final Duration SIZE_TIMEOUT = Duration.ofMinutes(5);
+
     private final Sessions sessions;
 
     SourceFiles(Sessions sessions) {
@@ -37,7 +40,7 @@ final class SourceFiles {
 
     Tablespaces tablespaces(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
-                Statement statement = connection.createStatement();
+                Statement statement = slowStatement(connection);
                 ResultSet rows = statement.executeQuery("""
                         SELECT oid, pg_catalog.pg_tablespace_location(oid),
                                CASE WHEN pg_catalog.pg_has_role('pg_read_all_stats', 'USAGE')
@@ -59,6 +62,11 @@ final class SourceFiles {
             }
             return new Tablespaces(locations, bytes);
         }
+    }
+
+    private static Statement slowStatement(Connection connection) throws SQLException {
+        connection.setNetworkTimeout(Runnable::run, (int) SIZE_TIMEOUT.toMillis());
+        return connection.createStatement();
     }
 
     /// The paths of the files by setting name, and their contents.

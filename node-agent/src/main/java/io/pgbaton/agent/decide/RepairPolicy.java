@@ -4,6 +4,9 @@ package io.pgbaton.agent.decide;
 /// except for cloning, which backs off and stops after a few attempts.
 public final class RepairPolicy {
 
+    /// The last resort for a standby, as a clause for messages.
+    public static final String REINIT_ADVICE = "run `pgbaton node reinit` to replace this node's data with a new copy";
+
     /// The delays between unsuccessful base backups. The agent stops cloning when they are used up.
     private static final long[] BACKOFF_MILLIS = {0, 10_000, 60_000, 600_000};
 

@@ -2,7 +2,7 @@ package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.state.FileErrors;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,14 +23,12 @@ public final class LocalPostgres implements Postgres {
     private static final Logger LOG = LoggerFactory.getLogger(LocalPostgres.class);
     private static final Duration REAP_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration SOURCE_RETRY_TIMEOUT = Duration.ofSeconds(60);
 
     private final AgentConfig config;
     private final DataDirectory directory;
     private final ServerProcesses processes;
     private final PostgresPrograms programs;
     private final ServerStarter starter;
-    private final Sessions sessions;
     private final LocalSessions localSessions;
     private String raisedOptions = "";
 
@@ -45,8 +43,7 @@ public final class LocalPostgres implements Postgres {
         this.processes = processes;
         this.programs = programs;
         this.starter = starter;
-        this.sessions = Sessions.of(config);
-        this.localSessions = new LocalSessions(config.node().conninfo(), processes, sessions);
+        this.localSessions = new LocalSessions(config.node().conninfo(), processes, Sessions.of(config));
     }
 
     /// Returns the PostgreSQL programs as configured in `config`.
@@ -76,7 +73,7 @@ public final class LocalPostgres implements Postgres {
             directory.ensureStandbySignal();
             new TimelinePlaceholders(directory).removeUnused();
         } catch (IOException e) {
-            return Outcome.failed("cannot write to the data directory: " + e.getMessage());
+            return Outcome.failed("cannot write to the data directory: " + FileErrors.describe(e));
         }
         // The primary may have lowered its settings since the last start.
         raisedOptions = raisedOptions.isEmpty() ? "" : minimums().options();
@@ -112,9 +109,7 @@ public final class LocalPostgres implements Postgres {
     }
 
     private Outcome startWith(String options, Duration timeout) {
-        ServerLog log = new ServerLog(
-                config.local().stateDirectory().resolve("postgresql.log"),
-                ShellWords.split(config.server().ctlOptions()));
+        ServerLog log = serverLog();
         String seconds = Long.toString(Math.max(1, timeout.toSeconds()));
         List<String> command = new ArrayList<>(List.of("pg_ctl", "start", "-w", "-t", seconds));
         command.addAll(List.of(
@@ -135,7 +130,15 @@ public final class LocalPostgres implements Postgres {
     /// Avoids `pg_ctl stop -w`, which polls only ten times per second while clients wait.
     @Override
     public Outcome stopCleanly(Duration timeout) {
-        boolean stopped = fastShutdown(timeout);
+        IdleTimer checkpointer = IdleTimer.ofCheckpointer(directory);
+        boolean stopped = fastShutdown(timeout, () -> checkpointer.isIdleFor(timeout))
+                && processes.postmaster().isEmpty();
+        while (!stopped
+                && !checkpointer.isIdleFor(timeout)
+                && !Thread.currentThread().isInterrupted()) {
+            Pause.millis(20);
+            stopped = processes.postmaster().isEmpty();
+        }
         Outcome killed = kill(KILL_TIMEOUT);
         return stopped || !killed.done()
                 ? killed
@@ -261,29 +264,13 @@ public final class LocalPostgres implements Postgres {
     }
 
     @Override
-    public Outcome rewind(Conninfo source, Duration timeout) {
-        List<String> command = List.of(
-                "pg_rewind",
-                "-D",
-                directory.path().toString(),
-                "--source-server",
-                sessions.settings()
-                        .applyTo(source)
-                        .formatForLibpq(directory.majorVersion().orElse(0)));
-        PostgresPrograms.Result result = programs.run(command, timeout);
-        long deadline = System.nanoTime() + SOURCE_RETRY_TIMEOUT.toNanos();
-        while (isSourceUnavailable(result) && System.nanoTime() < deadline) {
-            Pause.millis(500);
-            result = programs.run(command, timeout);
-        }
-        return result.succeeded() ? Outcome.done(result.lastLine()) : Outcome.failed("pg_rewind: " + result.lastLine());
+    public Optional<String> recoveryError() {
+        return serverLog().recoveryError(directory.path());
     }
 
-    /// Whether pg_rewind failed to connect and so changed nothing. A source that is full or restarting does not
-    /// justify a new base backup. The two messages are those of PostgreSQL 14 and later, and of older versions.
-    private static boolean isSourceUnavailable(PostgresPrograms.Result rewind) {
-        return !rewind.succeeded()
-                && (rewind.output().contains("error: connection to server")
-                        || rewind.output().contains("error: could not connect to server"));
+    private ServerLog serverLog() {
+        return new ServerLog(
+                config.local().stateDirectory().resolve("postgresql.log"),
+                ShellWords.split(config.server().ctlOptions()));
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.agent.postgres;
 
-import io.pgbaton.agent.config.Conninfo;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,7 +14,8 @@ public interface Postgres {
     /// Starts the server as a standby and waits until its postmaster is running.
     Outcome start(Duration timeout);
 
-    /// Shuts down with a checkpoint that standbys receive in full. Kills the server if that takes too long.
+    /// Shuts down with a checkpoint that standbys receive in full. Kills the server if the checkpoint makes no
+    /// progress for `timeout`.
     Outcome stopCleanly(Duration timeout);
 
     /// Shuts down a primary, but waits only until the named standbys have the shutdown checkpoint. Call [#kill]
@@ -70,7 +70,8 @@ public interface Postgres {
     /// Reverts a setting made by [#configure].
     void reset(String setting) throws SQLException, IOException;
 
-    Outcome rewind(Conninfo source, Duration timeout);
+    /// Returns the error in the server log if the last run of the server ended because recovery failed.
+    Optional<String> recoveryError();
 
     /// Whether an operation succeeded, with a one-line message for operators.
     record Outcome(boolean done, String message) {

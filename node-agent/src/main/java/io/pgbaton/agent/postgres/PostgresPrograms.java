@@ -13,12 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Runs PostgreSQL's command-line programs with a timeout.
 public final class PostgresPrograms implements ServerStarter {
@@ -31,11 +32,16 @@ public final class PostgresPrograms implements ServerStarter {
     private final Supplier<Optional<Path>> binaries;
     private final Map<String, String> environment;
 
+    /// Null unless timeouts count only idle time.
+    private final @Nullable BooleanSupplier cancelled;
+
     public PostgresPrograms(Optional<Path> binaries, Map<String, String> environment) {
-        this(() -> binaries.or(() -> installed(Optional.empty())), environment);
+        this(() -> binaries.or(() -> installed(Optional.empty())), environment, null);
     }
 
-    private PostgresPrograms(Supplier<Optional<Path>> binaries, Map<String, String> environment) {
+    private PostgresPrograms(
+            Supplier<Optional<Path>> binaries, Map<String, String> environment, @Nullable BooleanSupplier cancelled) {
+        this.cancelled = cancelled;
         this.binaries = binaries;
         this.environment = environment;
     }
@@ -44,7 +50,7 @@ public final class PostgresPrograms implements ServerStarter {
     /// call, because a newer version cannot start it.
     public static PostgresPrograms of(
             Optional<Path> binaries, DataDirectory directory, Map<String, String> environment) {
-        return new PostgresPrograms(() -> binaries.or(() -> installed(directory.majorVersion())), environment);
+        return new PostgresPrograms(() -> binaries.or(() -> installed(directory.majorVersion())), environment, null);
     }
 
     /// Returns a copy with an extra environment variable. Unlike a command line, the environment is not visible to
@@ -52,7 +58,13 @@ public final class PostgresPrograms implements ServerStarter {
     public PostgresPrograms with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new PostgresPrograms(binaries, more);
+        return new PostgresPrograms(binaries, more, cancelled);
+    }
+
+    /// Returns a copy for long work. Its timeouts count only the time in which a program and its children are idle.
+    /// A program is also killed when `cancelled` becomes true.
+    public PostgresPrograms whileActive(BooleanSupplier cancelled) {
+        return new PostgresPrograms(binaries, environment, cancelled);
     }
 
     /// A program's exit status and the last lines of its output.
@@ -119,18 +131,37 @@ public final class PostgresPrograms implements ServerStarter {
         return builder.start();
     }
 
-    private static Result finish(Process process, Duration timeout, Tail tail) {
+    /// Returns why the program must be killed, or empty once it has exited.
+    private Optional<String> await(Process process, Duration timeout) throws InterruptedException {
+        if (cancelled == null) {
+            return process.waitFor(timeout)
+                    ? Optional.empty()
+                    : Optional.of("timed out after " + timeout.toSeconds() + " s");
+        }
+        IdleTimer activity = new IdleTimer(() -> Stream.concat(Stream.of(process.toHandle()), process.descendants()));
+        while (!process.waitFor(Duration.ofMillis(100))) {
+            if (cancelled.getAsBoolean()) {
+                return Optional.of("canceled");
+            }
+            if (activity.isIdleFor(timeout)) {
+                return Optional.of("made no progress for " + timeout.toSeconds() + " s");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Result finish(Process process, Duration timeout, Tail tail) {
         try {
             Thread reader = Thread.ofVirtual().start(() -> tail.read(process.inputReader(StandardCharsets.UTF_8)));
-            boolean exited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            if (!exited) {
+            Optional<String> failure = await(process, timeout);
+            if (failure.isPresent()) {
                 process.destroyForcibly();
             }
             // A daemon may keep the pipe open, so do not wait for the end of the output.
             reader.join(Duration.ofMillis(500));
-            return exited
+            return failure.isEmpty()
                     ? new Result(process.exitValue(), tail.text())
-                    : new Result(-1, tail.text() + "\ntimed out after " + timeout.toSeconds() + " s");
+                    : new Result(-1, tail.text() + "\n" + failure.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Result(-1, "interrupted");

@@ -55,6 +55,18 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
                 .map(matcher -> matcher.group(1).strip());
     }
 
+    /// Like [#startupError], but only if the startup process of the most recent start has failed.
+    Optional<String> recoveryError(Path dataDirectory) {
+        String text = tail(collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::logFile));
+        int from = STARTUP_LINE
+                .matcher(text)
+                .results()
+                .mapToInt(found -> found.start())
+                .max()
+                .orElse(0);
+        return RECOVERY_ENDED.matcher(text).find(from) ? startupError(dataDirectory) : Optional.empty();
+    }
+
     /// Returns the logging collector's directory, if the collector is enabled.
     private Optional<Path> collector(Path dataDirectory) {
         String text = tail(logFile());

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.LineageTracker;
+import io.pgbaton.agent.action.MoveScope;
 import io.pgbaton.agent.action.ReplicationSettings;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.clone.Cloner;
@@ -11,9 +12,7 @@ import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.PreservedFiles;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.wal.RewindEffect;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,14 +29,14 @@ import org.slf4j.LoggerFactory;
 final class DataDirectoryRebuild {
 
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryRebuild.class);
-    private static final Duration REWIND_TIMEOUT = Duration.ofHours(1);
-    private static final Duration BACKUP_TIMEOUT = Duration.ofDays(2);
+
+    /// A copy is idle while the source runs a spread checkpoint or a backup host verifies a backup.
+    private static final Duration BACKUP_IDLE_TIMEOUT = Duration.ofHours(2);
 
     private final ServerContext server;
     private final ReplicationSettings replicationSettings;
     private final LineageTracker lineage;
     private final Cloner copier;
-    private final RewindEffect effects;
     private final PreservedFiles preservedFiles;
     private final UpstreamQuery upstreams;
     private final RejoinAttempts attempts;
@@ -51,9 +51,7 @@ final class DataDirectoryRebuild {
         this.server = server;
         this.replicationSettings = replicationSettings;
         this.lineage = lineage;
-        this.copier = new Cloner(
-                server.config(), server.directory(), server.state(), LocalPostgres.programs(server.config()));
-        this.effects = new RewindEffect(LocalPostgres.programs(server.config()), server.directory());
+        this.copier = cloner(server, () -> false);
         this.preservedFiles =
                 new PreservedFiles(server.directory().path(), server.state().path());
         this.upstreams = new UpstreamQuery(Sessions.of(server.config()));
@@ -61,29 +59,44 @@ final class DataDirectoryRebuild {
         this.report = report;
     }
 
+    private static Cloner cloner(ServerContext server, BooleanSupplier cancelled) {
+        return new Cloner(
+                server.config(),
+                server.directory(),
+                server.state(),
+                LocalPostgres.programs(server.config()).whileActive(cancelled));
+    }
+
     /// Rewinds the server, which must be shut down cleanly. `pg_rewind` also copies the source's configuration, so
-    /// the local files are restored afterwards. A rewind that changes nothing is a failure regardless of its exit
-    /// status, and leaves the server intact.
-    Postgres.Outcome rewind(Conninfo source, Timeline timeline) throws IOException, SQLException {
+    /// the local files are restored afterwards.
+    Postgres.Outcome rewind(Conninfo source, TimelineComparison.Plan plan, MoveScope scope)
+            throws IOException, SQLException {
         preservedFiles.save();
         return whileMarked("rewind", Rebuild.REWIND, source, () -> {
-            Postgres.Outcome rewound = server.postgres().rewind(source, REWIND_TIMEOUT);
-            if (rewound.done() && !effects.wasRewound()) {
-                report.changedNothing();
-                preservedFiles.discard();
-                server.state().markRebuilt();
-                return Postgres.Outcome.failed("pg_rewind changed nothing (" + rewound.message() + ")");
+            PgRewind.Result result = new PgRewind(server, source, scope)
+                    .run(plan.divergence().orElseThrow(), plan.positions().timeline());
+            switch (result.effect()) {
+                case REWOUND -> {
+                    preservedFiles.restoreInto(server.directory().path());
+                    prepare(replicationSettings.toFollow(source));
+                    preservedFiles.discard();
+                }
+                case POSTPONED -> {
+                    attempts.rewindPostponed();
+                    keepUnchanged();
+                }
+                case INEFFECTIVE -> keepUnchanged();
+                case FAILED -> {}
             }
-            if (rewound.done() && !effects.recoversTo(timeline)) {
-                return Postgres.Outcome.failed("pg_rewind did not rewind to timeline " + timeline);
-            }
-            if (rewound.done()) {
-                preservedFiles.restoreInto(server.directory().path());
-                prepare(replicationSettings.toFollow(source));
-                preservedFiles.discard();
-            }
-            return rewound;
+            return new Postgres.Outcome(result.effect() == PgRewind.Effect.REWOUND, result.message());
         });
+    }
+
+    /// Allows the server to start again after a rebuild that changed nothing.
+    private void keepUnchanged() throws IOException {
+        report.changedNothing();
+        preservedFiles.discard();
+        server.state().markRebuilt();
     }
 
     Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
@@ -103,7 +116,7 @@ final class DataDirectoryRebuild {
                             options,
                             preservedFiles,
                             progress::reached),
-                    BACKUP_TIMEOUT);
+                    BACKUP_IDLE_TIMEOUT);
             if (copied.done()) {
                 attempts.cloned(before);
                 ensureSlot(source);
@@ -171,6 +184,7 @@ final class DataDirectoryRebuild {
             }
             Cloner.Leftover found = copier.recoverInterrupted();
             if (found == Cloner.Leftover.COMPLETE) {
+                lineage.forget();
                 preservedFiles.discard();
                 server.state().markRebuilt();
                 return true;
@@ -203,9 +217,9 @@ final class DataDirectoryRebuild {
         try {
             server.state().markRebuilding(how);
             report.started(purpose);
-            lineage.forget();
             Postgres.Outcome outcome = work.run();
             if (outcome.done()) {
+                lineage.forget();
                 server.state().markRebuilt();
             }
             return CertificateAdvice.addTo(outcome, source, server.directory().version());

@@ -65,6 +65,11 @@ final class RejoinAttempts {
         store(new RepairAttemptsFile.Entry(stored.tried().withRewind(diagnosis), stored.last()));
     }
 
+    /// The rewind changed nothing, so it does not count.
+    synchronized void rewindPostponed() {
+        store(new RepairAttemptsFile.Entry(new RepairAttempts("", stored.tried().clones()), stored.last()));
+    }
+
     /// Called when the first bytes have been copied.
     synchronized void cloning() {
         recordClone(stored.tried().withFailedClone());

@@ -7,34 +7,24 @@ import io.pgbaton.agent.action.ReplicationSettings;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
-import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Rejoins a server that is not streaming, by applying the [RepairPolicy] for its diagnosis until it streams again
 /// (rule R2).
 final class RejoinProcedure {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RejoinProcedure.class);
-
     /// How often to check whether the upstream can provide the next WAL.
     private static final long UPSTREAM_RECHECK_MILLIS = 1_000;
-
-    private static final String HALF_REBUILT = "half rebuilt";
 
     private final ServerContext server;
     private final ClusterContext cluster;
@@ -49,6 +39,7 @@ final class RejoinProcedure {
             ReplicationSettings replicationSettings,
             TimelineComparison timelines,
             UpstreamAttachment attachment,
+            MissingWalCheck wal,
             StandbyInspection inspection,
             DataDirectoryRebuild rebuild,
             Starter start) {}
@@ -58,7 +49,7 @@ final class RejoinProcedure {
     }
 
     /// One rejoin attempt: its upstream and what is known about the upstream's timeline history.
-    private record Attempt(Move.Rejoin move, Optional<TimelineComparison.Plan> plan, MoveScope scope) {
+    record Attempt(Move.Rejoin move, Optional<TimelineComparison.Plan> plan, MoveScope scope) {
         NodeId upstream() {
             return move.upstream();
         }
@@ -79,16 +70,12 @@ final class RejoinProcedure {
         Attempt attempt = new Attempt(move, Optional.empty(), scope);
         if (server.state().isRebuildIncomplete()) {
             return applyRemedy(
-                    new StandbyDiagnosis.Lost(HALF_REBUILT, "the data directory is only partially rebuilt"), attempt);
+                    new StandbyDiagnosis.Lost(
+                            RejoinByClone.HALF_REBUILT, "the data directory is only partially rebuilt"),
+                    attempt);
         }
-        if (server.observer().last().state() == ServerState.STARTING) {
-            Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAtStartup(move.upstream(), scope);
-            if (scope.isCancelled()) {
-                return MoveResult.PREEMPTED;
-            }
-            return missing.isPresent()
-                    ? applyRemedy(missing.get(), attempt)
-                    : MoveResult.failed("recovery is waiting for WAL that " + name(move.upstream()) + " still has");
+        if (isRecovering()) {
+            return resumeRecovery(attempt);
         }
         MoveResult readable = server.observer().last().state() == ServerState.RUNNING
                 ? MoveResult.DONE
@@ -97,14 +84,49 @@ final class RejoinProcedure {
             Optional<StandbyDiagnosis.Lost> unusable = steps.inspection().unusable(failed);
             return unusable.isPresent() ? applyRemedy(unusable.get(), attempt) : readable;
         }
-        if (!new LocalWalEnd(server.observer()).await(server.timeouts().rejoin(), scope::isCancelled)) {
+        if (isRecovering()) {
+            return MoveResult.RECOVERING;
+        }
+        if (!new LocalWalEnd(server).await(server.timeouts().rejoin(), scope::isCancelled)) {
             return scope.isCancelled()
                     ? MoveResult.PREEMPTED
-                    : MoveResult.failed("recovery did not finish within node_rejoin_timeout");
+                    : MoveResult.failed("recovery made no progress within node_rejoin_timeout; see the server log, or "
+                            + RepairPolicy.REINIT_ADVICE);
         }
         Optional<TimelineComparison.Plan> plan =
                 steps.timelines().plan(new TimelineComparison.Target(move.upstream(), false), scope);
         return plan.isEmpty() ? MoveResult.PREEMPTED : rejoin(move, plan.get(), scope);
+    }
+
+    private boolean isRecovering() {
+        return server.observer().last().state() == ServerState.STARTING;
+    }
+
+    /// Handles a server that waits for WAL before it accepts connections. The node from which it was rewound or cloned
+    /// may have failed since.
+    private MoveResult resumeRecovery(Attempt attempt) throws SQLException, IOException {
+        boolean hasUpstream = !server.directory()
+                .autoConf()
+                .get("primary_conninfo")
+                .orElse("")
+                .isEmpty();
+        boolean mayStream = hasUpstream
+                || (attempts.tried().isRewound() && !steps.timelines().isInDoubt());
+        Optional<StandbyDiagnosis> missing =
+                steps.wal().missingWalAtStartup(attempt.upstream(), mayStream, attempt.scope());
+        if (attempt.scope().isCancelled()) {
+            return MoveResult.PREEMPTED;
+        }
+        if (missing.isPresent()) {
+            return applyRemedy(missing.get(), attempt);
+        }
+        MoveResult attached = mayStream && !steps.timelines().isInDoubt()
+                ? steps.attachment().attachAtStart(attempt.upstream(), attempt.scope())
+                : MoveResult.RECOVERING;
+        return attached instanceof MoveResult.Retry && steps.wal().startupWaitMillis() > 0
+                ? MoveResult.failed("recovery is waiting for WAL that " + name(attempt.upstream())
+                        + " still has; see the server log, or " + RepairPolicy.REINIT_ADVICE)
+                : finish(attached, attempt.upstream(), "");
     }
 
     /// Continues with a server that is running and has replayed all of its local WAL.
@@ -121,7 +143,7 @@ final class RejoinProcedure {
     MoveResult diagnoseFailedAttach(
             Move.Rejoin move, TimelineComparison.Plan plan, MoveResult notAttached, MoveScope scope)
             throws SQLException, IOException {
-        Optional<StandbyDiagnosis> missing = steps.attachment().missingWalAfterAttempt(plan, scope);
+        Optional<StandbyDiagnosis> missing = steps.wal().missingWalAfterAttempt(plan, scope);
         return missing.isPresent() && !scope.isCancelled()
                 ? applyRemedy(missing.get(), new Attempt(move, Optional.of(plan), scope))
                 : notAttached;
@@ -140,7 +162,11 @@ final class RejoinProcedure {
             case Repair.FollowPrimaryFirst(NodeId primary, String reason) ->
                 followPrimaryFirst(primary, reason, attempt);
             case Repair.Rewind _ -> rewound((StandbyDiagnosis.Diverged) diagnosis, attempt);
-            case Repair.Reclone(String reason) -> clone(reason, diagnosis, attempt);
+            case Repair.Reclone(String reason) ->
+                finish(
+                        new RejoinByClone(server, cluster, steps, clones, report).run(reason, diagnosis, attempt),
+                        attempt.upstream(),
+                        "");
             case Repair.Wait(long _, String reason) ->
                 MoveResult.failed(
                         diagnosis instanceof StandbyDiagnosis.Lost ? reason + attempts.lastFailure() : reason);
@@ -176,6 +202,7 @@ final class RejoinProcedure {
 
     private MoveResult rewound(StandbyDiagnosis.Diverged diagnosis, Attempt attempt) throws SQLException, IOException {
         TimelineComparison.Plan plan = attempt.plan().orElseThrow();
+        ClusterView view = cluster.decisions().log().view();
         Optional<String> notReady = checkpoints
                 .sourceNotReady(
                         conninfo(plan.source()),
@@ -195,17 +222,21 @@ final class RejoinProcedure {
         }
         report.plan(diagnosis.divergence());
         attempts.rewinding(diagnosis);
-        Postgres.Outcome rewound =
-                steps.rebuild().rewind(conninfo(plan.source()), plan.positions().timeline());
+        Postgres.Outcome rewound = steps.rebuild().rewind(conninfo(plan.source()), plan, attempt.scope());
+        if (!rewound.done() && attempt.scope().isCancelled()) {
+            return MoveResult.PREEMPTED;
+        }
         if (!rewound.done()) {
             return applyRemedy(new StandbyDiagnosis.Lost("no rewind", rewound.message()), attempt);
         }
+        steps.timelines().recordRewind(view, plan.positions().timeline());
         MoveResult started = steps.start().start(new Move.From(plan.upstream()));
         if (started instanceof MoveResult.Failed failed) {
             Optional<StandbyDiagnosis.Lost> unusable = steps.inspection().unusable(failed);
             return unusable.isPresent() ? applyRemedy(unusable.get(), attempt) : started;
         }
-        MoveResult attached = steps.attachment().attach(plan, attempt.scope());
+        MoveResult attached =
+                isRecovering() ? MoveResult.RECOVERING : steps.attachment().attach(plan, attempt.scope());
         return attached instanceof MoveResult.Failed
                 ? diagnoseFailedAttach(attempt.move(), plan, attached, attempt.scope())
                 : finish(attached, plan.upstream(), "");
@@ -216,63 +247,6 @@ final class RejoinProcedure {
                 server.postgres().stopCleanly(server.timeouts().shutdown());
         server.observer().observe();
         return stopped;
-    }
-
-    private MoveResult clone(String reason, StandbyDiagnosis diagnosis, Attempt attempt)
-            throws SQLException, IOException {
-        Conninfo upstream = conninfo(attempt.upstream());
-        Optional<String> obstacle = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
-        if (obstacle.isEmpty() && cluster.decisions().log().view().isPrimary(attempt.upstream())) {
-            obstacle = checkpoints.primaryInRecovery(upstream, name(attempt.upstream()));
-        }
-        obstacle = obstacle.isPresent() ? obstacle : steps.rebuild().obstacle(upstream);
-        if (obstacle.isPresent()) {
-            return MoveResult.failed(reason + "; " + obstacle.get());
-        }
-        LOG.info("Cloning this node again: {}", reason);
-        Postgres.Outcome stopped = stop();
-        if (!stopped.done() && server.observer().last().state() == ServerState.RUNNING) {
-            return MoveResult.failed(stopped.message());
-        }
-        attempt.plan().ifPresent(plan -> CloneCheck.planDiscard(plan, report));
-        Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(reason, diagnosis));
-        if (!copied.done()) {
-            return MoveResult.failed(copied.message());
-        }
-        markCloneRequestDone();
-        MoveResult started = steps.start().start(new Move.From(attempt.upstream()));
-        MoveResult attached = started instanceof MoveResult.Done
-                ? steps.attachment()
-                        .awaitStreaming(
-                                Optional.empty(),
-                                upstream,
-                                attempt.scope(),
-                                server.timeouts().rejoin())
-                : started;
-        return finish(attached, attempt.upstream(), "");
-    }
-
-    /// A clone that repeats an interrupted one keeps the original cause.
-    private RejoinRecord.Rebuild cloneFor(String why, StandbyDiagnosis diagnosis) {
-        RejoinRecord.Rebuild last = report.lastRebuild();
-        if (diagnosis.cause().equals(HALF_REBUILT) && last.method() == RejoinRecord.Method.CLONE) {
-            return last;
-        }
-        String reason = diagnosis.cause().equals(Reason.TIMELINE_TAKEN.name()) ? diagnosis.cause() : "";
-        return new RejoinRecord.Rebuild(RejoinRecord.Method.CLONE, why, reason);
-    }
-
-    /// Marks a pending clone request as done. A previous agent process may have started that clone.
-    private void markCloneRequestDone() throws IOException {
-        RequestId request = cluster.decisions()
-                .log()
-                .orders()
-                .pending(Decision.Clone.class)
-                .map(Decision.Clone::request)
-                .orElse(null);
-        if (request != null) {
-            server.state().cloned(request);
-        }
     }
 
     private MoveResult finish(MoveResult result, NodeId upstream, String remark) {

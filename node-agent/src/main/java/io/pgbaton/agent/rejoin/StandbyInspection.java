@@ -16,13 +16,13 @@ import java.util.Optional;
 final class StandbyInspection {
 
     private final ServerContext server;
-    private final UpstreamAttachment attachment;
+    private final MissingWalCheck wal;
     private final CheckpointWait checkpoints;
     private final RejoinAttempts attempts;
 
-    StandbyInspection(ServerContext server, UpstreamAttachment attachment, RejoinAttempts attempts) {
+    StandbyInspection(ServerContext server, MissingWalCheck wal, RejoinAttempts attempts) {
         this.server = server;
-        this.attachment = attachment;
+        this.wal = wal;
         this.checkpoints = new CheckpointWait(server);
         this.attempts = attempts;
     }
@@ -56,6 +56,6 @@ final class StandbyInspection {
         if (plan.divergence().isPresent()) {
             return checkpoints.diagnose(plan.divergence().get());
         }
-        return attachment.missingWal(plan, scope).orElse(new StandbyDiagnosis.Compatible());
+        return wal.missingWal(plan, scope).orElse(new StandbyDiagnosis.Compatible());
     }
 }

@@ -39,9 +39,9 @@ public final class StandbyMoves {
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final DataDirectoryRebuild rebuild;
-    private final LineageTracker lineage;
     private final TimelineComparison timelines;
     private final UpstreamAttachment attachment;
+    private final MissingWalCheck wal;
     private final RejoinAttempts attempts;
     private final StandbyInspection inspection;
     private final RejoinProcedure procedure;
@@ -59,16 +59,16 @@ public final class StandbyMoves {
         this.report = new RejoinReport(
                 server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
         this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
-        this.lineage = lineage;
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
         this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
         this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
-        this.inspection = new StandbyInspection(server, attachment, attempts);
+        this.wal = new MissingWalCheck(server, cluster, replicationSettings);
+        this.inspection = new StandbyInspection(server, wal, attempts);
         this.procedure = new RejoinProcedure(
                 server,
                 cluster,
                 new RejoinProcedure.Steps(
-                        replicationSettings, timelines, attachment, inspection, rebuild, this::startOnce),
+                        replicationSettings, timelines, attachment, wal, inspection, rebuild, this::startOnce),
                 attempts,
                 report);
     }
@@ -85,7 +85,7 @@ public final class StandbyMoves {
 
     /// Returns how long a starting server has been waiting for WAL that is not available locally.
     public long startupWaitMillis() {
-        return attachment.startupWaitMillis();
+        return wal.startupWaitMillis();
     }
 
     /// The server is neither streaming nor primary.
@@ -113,9 +113,7 @@ public final class StandbyMoves {
     /// Starts the server. If its timeline number is ambiguous, it starts without an upstream so that the timelines
     /// can be compared first (rule R4).
     public MoveResult start(Move.Source source, MoveScope scope) {
-        boolean inDoubt = source instanceof Move.From
-                && lineage.isInDoubt(
-                        cluster.decisions().log().view(), server.directory().highestTimeline());
+        boolean inDoubt = source instanceof Move.From && timelines.isInDoubt();
         MoveResult started = startOnce(inDoubt ? new Move.NoUpstream() : source);
         Optional<StandbyDiagnosis.Lost> unusable =
                 started instanceof MoveResult.Failed failed ? inspection.unusable(failed) : Optional.empty();
@@ -177,8 +175,7 @@ public final class StandbyMoves {
             if (!plan.get().isCompatible()) {
                 return procedure.rejoin(rejoin, scope);
             }
-            if (!plan.get().isDirect()
-                    && attachment.missingWal(plan.get(), scope).isPresent()) {
+            if (!plan.get().isDirect() && wal.missingWal(plan.get(), scope).isPresent()) {
                 return procedure.rejoin(rejoin, plan.get(), scope);
             }
             Term previousTerm = cluster.durable().current().term();
@@ -201,8 +198,7 @@ public final class StandbyMoves {
     /// locked before the failover. A fix on the new primary can only reach it through streaming. This is safe for
     /// diverged WAL, where the receiver just gets an error, but not if the timeline number was reused (rule R4).
     private MoveResult followWithoutSession(NodeId upstream) {
-        if (lineage.isInDoubt(
-                cluster.decisions().log().view(), server.directory().highestTimeline())) {
+        if (timelines.isInDoubt()) {
             return MoveResult.failed(
                     "this server rejects the agent's connections, and its timeline may have diverged from that of "
                             + name(upstream));

@@ -13,6 +13,7 @@ import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalComparison;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
@@ -72,7 +73,16 @@ final class TimelineComparison {
         }
     }
 
-    record Positions(Timeline timeline, FreezeAnswer.Position local) {}
+    record Positions(TimelineHistory history, FreezeAnswer.Position local) {
+        Timeline timeline() {
+            return history.current();
+        }
+
+        /// Returns where the primary's history leaves the local timeline, if it does.
+        Optional<Lsn> fork() {
+            return Optional.ofNullable(history.ends().get(local.timeline()));
+        }
+    }
 
     /// The node to stream from, and whether the agent's record of the local timelines is sufficient (see
     /// [Lineage#compare]).
@@ -89,12 +99,28 @@ final class TimelineComparison {
         TimelineHistory remote = identity.get().history();
         FreezeAnswer.Position local = position(view, source, identity.get());
         Optional<Lineage.Comparison> relation = relation(target, local, remote, scope);
+        Optional<TimelineHistory.Divergence> divergence = divergence(remote, local);
         return relation.map(result -> new Plan(
                 target.upstream(),
                 source,
-                new Positions(remote.current(), local),
+                new Positions(remote, local),
                 result instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty(),
-                remote.divergence(local.timeline(), local.furthest())));
+                divergence));
+    }
+
+    /// Only complete records count. The received position can be inside a record, and a restart forgets it.
+    private Optional<TimelineHistory.Divergence> divergence(TimelineHistory remote, FreezeAnswer.Position local) {
+        return remote.current().equals(local.timeline())
+                ? Optional.empty()
+                : remote.divergence(local.timeline(), new LocalWalEnd(server).read(local, local.furthest()));
+    }
+
+    /// Records that a rewind has put the data directory on `timeline` of the primary in `view`. The server may then
+    /// stream after a restart, which it must do to become consistent.
+    void recordRewind(ClusterView view, Timeline timeline) {
+        if (view.term().equals(cluster.decisions().log().view().term())) {
+            lineage.recordCopy(view, timeline);
+        }
     }
 
     /// Whether the history of `primary` is consistent with this server streaming from it (rule C1). A timeline that the
@@ -108,7 +134,13 @@ final class TimelineComparison {
         FreezeAnswer.Position local = position(view, primary, identity.get());
         Lineage.Comparison relation = lineage.compare(view, server.directory().history(local.timeline()), remote, true);
         return !(relation instanceof Lineage.Comparison.Different)
-                && remote.divergence(local.timeline(), local.furthest()).isEmpty();
+                && divergence(remote, local).isEmpty();
+    }
+
+    /// Whether the local timeline's number is ambiguous, so that the server must not stream unchecked (rule R4).
+    boolean isInDoubt() {
+        return lineage.isInDoubt(
+                cluster.decisions().log().view(), server.directory().highestTimeline());
     }
 
     private Optional<UpstreamQuery.Identity> identify(ClusterView view, NodeId source, MoveScope scope)

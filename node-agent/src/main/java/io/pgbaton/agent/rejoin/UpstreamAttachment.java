@@ -7,19 +7,12 @@ import io.pgbaton.agent.action.ReplicationSettings;
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
-import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.postgres.PostgresPrograms;
-import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.wal.StartupProcess;
+import io.pgbaton.agent.postgres.wal.AbandonedWal;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.postgres.wal.WalAvailability;
-import io.pgbaton.agent.postgres.wal.WalFiles;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -27,30 +20,28 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
-import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Configures the server to stream from an upstream, and verifies that it receives WAL from that upstream on the
 /// expected timeline.
 final class UpstreamAttachment {
 
+    private static final Logger LOG = LoggerFactory.getLogger(UpstreamAttachment.class);
+
+    /// How long replay may wait for the rest of a partial record before that record is erased.
+    private static final Duration PARTIAL_RECORD_TIMEOUT = Duration.ofSeconds(5);
+
     private final ServerContext server;
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final UpstreamQuery upstreams;
-    private final WalAvailability walAvailability;
-    private final StartupProcess startup;
-    private final InheritedSettings files;
-    private WalAvailability.@Nullable Position awaitedWal;
-    private long awaitedSince;
 
     UpstreamAttachment(
             ServerContext server,
@@ -61,10 +52,6 @@ final class UpstreamAttachment {
         this.cluster = cluster;
         this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
-        this.walAvailability = new WalAvailability(Sessions.of(server.config()));
-        PostgresPrograms programs = LocalPostgres.programs(server.config());
-        this.startup = new StartupProcess(server.directory(), programs);
-        this.files = new InheritedSettings(server.config(), server.directory(), programs);
     }
 
     MoveResult attach(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
@@ -75,11 +62,37 @@ final class UpstreamAttachment {
             return MoveResult.PREEMPTED;
         }
         server.postgres().configure(replicationSettings.toFollow(upstream));
-        return awaitStreaming(
-                plan.isDirect() ? Optional.of(plan.positions().timeline()) : Optional.empty(),
-                upstream,
-                scope,
-                server.timeouts().follow());
+        Optional<Timeline> timeline =
+                plan.isDirect() ? Optional.of(plan.positions().timeline()) : Optional.empty();
+        Optional<AbandonedWal> partial = plan.positions()
+                .fork()
+                .filter(_ -> plan.isCompatible())
+                .map(fork -> new AbandonedWal(
+                        server.directory(), plan.positions().local().timeline(), fork));
+        if (partial.isPresent() && partial.get().fillsSegment()) {
+            MoveResult first = awaitStreaming(timeline, upstream, scope, PARTIAL_RECORD_TIMEOUT);
+            if (!(first instanceof MoveResult.Failed)) {
+                return first;
+            }
+            if (replayed(server.observer().observe()).equals(plan.positions().fork())) {
+                return erase(partial.get());
+            }
+        }
+        return awaitStreaming(timeline, upstream, scope, server.timeouts().follow());
+    }
+
+    /// The next move starts the server again.
+    private MoveResult erase(AbandonedWal partialRecord) throws IOException {
+        LOG.info(
+                "Restarting PostgreSQL, because replay is waiting for the rest of an incomplete WAL record at {}",
+                partialRecord.fork());
+        Postgres.Outcome stopped =
+                server.postgres().stopCleanly(server.timeouts().shutdown());
+        if (!stopped.done()) {
+            return MoveResult.failed(stopped.message());
+        }
+        partialRecord.erase();
+        return new MoveResult.Retry(0);
     }
 
     /// Like [#attach], for a server that does not accept connections yet. Writes the configuration file directly.
@@ -94,26 +107,47 @@ final class UpstreamAttachment {
         Postgres.Outcome read = server.postgres().reload();
         return read.done()
                 ? awaitStreaming(
-                        Optional.empty(), upstream, scope, server.timeouts().rejoin())
+                        Optional.empty(), upstream, scope, server.timeouts().follow())
                 : MoveResult.failed(read.message());
     }
 
     /// Waits until the server streams from `upstream`. An empty `timeline` accepts any timeline.
+    ///
+    /// `timeout` counts from the last progress of replay, because PostgreSQL connects to the upstream only after it has
+    /// replayed its local WAL.
     MoveResult awaitStreaming(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration timeout) {
-        Optional<Lsn> before = replayed(server.observer().observe());
-        boolean attached = Pause.until(
-                () -> scope.isCancelled() || isReceivingFrom(server.observer().observe(), upstream, timeline),
-                timeout,
-                20);
-        if (scope.isCancelled()) {
-            return MoveResult.PREEMPTED;
+        while (true) {
+            Optional<Lsn> before = replayed(server.observer().observe());
+            boolean ended = Pause.until(
+                    () -> scope.isCancelled()
+                            || isReceivingFrom(server.observer().observe(), upstream, timeline)
+                            || isDown(),
+                    timeout,
+                    20);
+            Observation last = server.observer().last();
+            if (scope.isCancelled()) {
+                return MoveResult.PREEMPTED;
+            }
+            if (isDown()) {
+                return MoveResult.failed("PostgreSQL stopped before it started streaming");
+            }
+            if (ended) {
+                return adopt(cluster.decisions().log().view());
+            }
+            if (last.state() == ServerState.STARTING) {
+                return MoveResult.RECOVERING;
+            }
+            boolean replaying = !replayed(last).equals(before)
+                    || server.observer().progress().isRecovering(timeout);
+            if (!replaying || (last.streams() && !isReceivingFrom(last, upstream, Optional.empty()))) {
+                return MoveResult.failed("streaming did not start within " + timeout.toSeconds() + " s");
+            }
         }
-        if (!attached) {
-            boolean progressing = !replayed(server.observer().last()).equals(before);
-            return MoveResult.failed("streaming did not start within " + timeout.toSeconds() + " s"
-                    + (progressing ? ", although WAL replay is progressing" : ""));
-        }
-        return adopt(cluster.decisions().log().view());
+    }
+
+    private boolean isDown() {
+        ServerState state = server.observer().last().state();
+        return state == ServerState.STOPPED || state == ServerState.CRASHED;
     }
 
     MoveResult adopt(ClusterView view) {
@@ -133,125 +167,6 @@ final class UpstreamAttachment {
 
     private static Optional<Lsn> replayed(Observation observation) {
         return ElectionResponder.position(observation).map(position -> position.replayed());
-    }
-
-    /// Checks, before attaching, whether the upstream has the WAL that follows the local WAL. Reports nothing if an
-    /// archive may have it.
-    Optional<StandbyDiagnosis> missingWal(TimelineComparison.Plan plan, MoveScope scope)
-            throws SQLException, IOException {
-        FreezeAnswer.Position position = plan.positions().local();
-        return plan.isDirect() && usesArchive()
-                ? Optional.empty()
-                : missingWal(plan.upstream(), position, position.furthest(), scope)
-                        .filter(found -> !(found instanceof StandbyDiagnosis.InArchive));
-    }
-
-    /// Checks, after a failed attach, whether the upstream has the WAL at the replay position. Reports nothing
-    /// while replay is progressing.
-    Optional<StandbyDiagnosis> missingWalAfterAttempt(TimelineComparison.Plan plan, MoveScope scope)
-            throws SQLException, IOException {
-        Observation observation = server.observer().observe();
-        Optional<FreezeAnswer.Position> at = ElectionResponder.position(observation);
-        if (at.isEmpty() || observation.isDelayed() || isPaused()) {
-            return Optional.empty();
-        }
-        Duration observationPeriod = Duration.ofSeconds(usesArchive() ? 5 : 1);
-        boolean progressing = Pause.until(
-                () -> !ElectionResponder.position(server.observer().observe()).equals(at), observationPeriod, 50);
-        return progressing
-                ? Optional.empty()
-                : missingWal(plan.upstream(), at.get(), at.get().replayed(), scope);
-    }
-
-    /// The same check for a server that does not accept connections because recovery is waiting for missing WAL.
-    /// Without an upstream, that WAL can only come from an archive.
-    Optional<StandbyDiagnosis> missingWalAtStartup(NodeId upstream, MoveScope scope) throws SQLException, IOException {
-        Optional<WalAvailability.Position> need = startup.neededPosition();
-        if (need.isEmpty()) {
-            return Optional.empty();
-        }
-        boolean noUpstream =
-                server.directory().autoConf().get("primary_conninfo").orElse("").isEmpty();
-        return noUpstream
-                ? Optional.of(
-                        lost(need.get(), "recovery needs WAL from " + need.get() + " onward, which is not available"))
-                : missingWal(upstream, need.get(), scope);
-    }
-
-    /// Returns how long recovery has been waiting for missing WAL.
-    long startupWaitMillis() {
-        return startup.waitingMillis();
-    }
-
-    /// Rounds down to the start of the segment, because a WAL receiver requests whole segments.
-    private Optional<StandbyDiagnosis> missingWal(
-            NodeId upstream, FreezeAnswer.Position position, Lsn from, MoveScope scope)
-            throws SQLException, IOException {
-        WalFiles files = WalFiles.of(server.directory(), position.timeline());
-        return missingWal(
-                upstream,
-                new WalAvailability.Position(position.timeline(), new Lsn(from.bytes() - files.offsetOf(from))),
-                scope);
-    }
-
-    private Optional<StandbyDiagnosis> missingWal(NodeId upstream, WalAvailability.Position need, MoveScope scope)
-            throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
-        Optional<String> whyUnavailable = whyUnavailable(upstream, need, scope);
-        if (whyUnavailable.isEmpty()) {
-            return Optional.empty();
-        }
-        String reason = view.nameOf(upstream) + " has already removed the WAL from " + need + " onward: "
-                + whyUnavailable.get();
-        // A standby that was itself cloned has no WAL from before its clone.
-        Optional<NodeId> primary = view.primary().filter(node -> !node.equals(upstream));
-        return primary.isPresent() && whyUnavailable(primary.get(), need, scope).isEmpty()
-                ? Optional.of(new StandbyDiagnosis.OnlyOnPrimary(primary.get(), reason))
-                : Optional.of(lost(need, reason));
-    }
-
-    /// Also returns empty if `scope` is canceled.
-    private Optional<String> whyUnavailable(NodeId node, WalAvailability.Position need, MoveScope scope)
-            throws SQLException, IOException {
-        Conninfo streaming = replicationSettings.forBackup(conninfo(node));
-        return scope.call(() -> walAvailability.unavailableReason(streaming, need))
-                .flatMap(whyUnavailable -> whyUnavailable);
-    }
-
-    /// If an archive is configured, its grace period starts when this WAL is first found to be missing.
-    private StandbyDiagnosis lost(WalAvailability.Position need, String reason) {
-        StandbyDiagnosis.Lost lost = new StandbyDiagnosis.Lost("log gone at " + need, reason);
-        if (!usesArchive()) {
-            return lost;
-        }
-        if (!need.equals(awaitedWal)) {
-            awaitedWal = need;
-            awaitedSince = System.nanoTime();
-        }
-        return new StandbyDiagnosis.InArchive(lost, (System.nanoTime() - awaitedSince) / 1_000_000);
-    }
-
-    /// Reads the configuration files if the server does not accept connections.
-    private boolean usesArchive() {
-        return server.observer().last().status() == null
-                ? !files.configured("restore_command").isBlank()
-                : queryBoolean("SELECT pg_catalog.current_setting('restore_command') <> ''");
-    }
-
-    private boolean isPaused() {
-        return queryBoolean("SELECT pg_catalog.pg_is_in_recovery() AND pg_catalog.pg_is_wal_replay_paused()");
-    }
-
-    private boolean queryBoolean(String sql) {
-        try (Connection connection =
-                        server.postgres().connect(server.config().timing().hang());
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            return row.next() && row.getBoolean(1);
-        } catch (SQLException e) {
-            // If in doubt, answer so that the data directory is not replaced.
-            return true;
-        }
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {

@@ -14,17 +14,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Measures and copies the WAL that a rewind is about to discard (rule R2), so that an operator can inspect it with
 /// `pg_waldump`.
 public final class DiscardedWal {
 
-    /// WAL that spans more segments than this (1 GiB by default) is reported but not copied, to limit the load on
-    /// the disk.
-    private static final int MAX_SEGMENTS = 64;
-
+    private static final Logger LOG = LoggerFactory.getLogger(DiscardedWal.class);
     private static final int KEPT_REWINDS = 3;
-    private static final Duration WALDUMP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration WALDUMP_IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private final PostgresPrograms programs;
     private final Path wal;
@@ -32,7 +31,7 @@ public final class DiscardedWal {
 
     /// Each rewind gets its own subdirectory of `archiveDirectory`.
     public DiscardedWal(PostgresPrograms programs, DataDirectory directory, Path archiveDirectory) {
-        this.programs = programs;
+        this.programs = programs.whileActive(() -> false);
         this.wal = directory.wal();
         this.archiveDirectory = archiveDirectory;
     }
@@ -57,18 +56,20 @@ public final class DiscardedWal {
                         "--rmgr=Transaction",
                         "--start=" + fork,
                         "--end=" + end),
-                WALDUMP_TIMEOUT,
+                WALDUMP_IDLE_TIMEOUT,
                 line -> {
                     if (line.contains("desc: COMMIT")) {
                         commits.incrementAndGet();
                     }
                 });
-        return result.succeeded() || commits.get() > 0 ? Optional.of(commits.get()) : Optional.empty();
+        return result.succeeded() || (result.status() > 0 && commits.get() > 0)
+                ? Optional.of(commits.get())
+                : Optional.empty();
     }
 
     private Optional<Path> copySegments(Timeline timeline, Lsn fork, Lsn end) throws IOException {
         List<Path> segments = segments(timeline, fork, end);
-        if (segments.isEmpty() || segments.size() > MAX_SEGMENTS) {
+        if (segments.isEmpty() || !fits(segments)) {
             return Optional.empty();
         }
         Path target = archiveDirectory.resolve(
@@ -81,6 +82,22 @@ public final class DiscardedWal {
         sync(archiveDirectory);
         dropOldest();
         return Optional.of(target);
+    }
+
+    /// The copy may use half of the free space. The rest is left for the agent's state and for the rewind.
+    private boolean fits(List<Path> segments) throws IOException {
+        long size = segments.size() * Files.size(segments.getFirst());
+        long free =
+                Files.getFileStore(Files.createDirectories(archiveDirectory)).getUsableSpace();
+        boolean fits = size <= free / 2;
+        if (!fits) {
+            LOG.warn(
+                    "The discarded WAL is not saved: its {} MB exceed half of the {} MB that are free in {}",
+                    size >> 20,
+                    free >> 20,
+                    archiveDirectory);
+        }
+        return fits;
     }
 
     /// The original is destroyed next, so the copy must survive a power failure.

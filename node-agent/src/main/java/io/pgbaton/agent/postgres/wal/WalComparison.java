@@ -26,7 +26,7 @@ public final class WalComparison {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /// Reads the file as `pg_rewind` does. The result is null if the file does not exist.
-    private static final String READ = "SELECT pg_catalog.pg_read_binary_file('pg_wal/' || ?, ?, ?, true)";
+    static final String READ = "SELECT pg_catalog.pg_read_binary_file('pg_wal/' || ?, ?, ?, true)";
 
     private static final String NO_PRIVILEGE = "42501";
 
@@ -101,7 +101,7 @@ public final class WalComparison {
                 : timeline;
     }
 
-    private static Optional<byte[]> readRemote(PreparedStatement read, String file, long offset, int length)
+    static Optional<byte[]> readRemote(PreparedStatement read, String file, long offset, int length)
             throws SQLException {
         read.setString(1, file);
         read.setLong(2, offset);

@@ -1,0 +1,266 @@
+package io.pgbaton.agent.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.agent.clone.DirectoryTrees;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.fleet.junit.RealKafka;
+import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.process.Signal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Nodes rejoin by the cheapest method after a primary is lost in the middle of heavy writes (rules R2, R3).
+@RealKafka
+@Tag("integration")
+class BusyRejoinTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final String RETAINING = "SELECT count(*) FROM pg_replication_slots WHERE temporary";
+
+    @Test
+    void partialRecordIsNotDivergence(KafkaBroker broker) throws Exception {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode standby = followAfterPartialRecord(cluster, 20_000);
+
+            assertThat(standby.log()).doesNotContain("Restarting PostgreSQL", "Rejoining");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void partialRecordThatCrossesSegmentsDoesNotBlockStreaming(KafkaBroker broker) throws Exception {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            followAfterPartialRecord(cluster, 17 << 20);
+        }
+    }
+
+    private static TestNode followAfterPartialRecord(TestCluster cluster, int bytes) throws SQLException {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        TestNode third = cluster.standby(3);
+        first.killAgent();
+        Signal.STOP.sendTo(pidOf(first, "background writer"));
+        try (Connection connection = DriverManager.getConnection(first.server.jdbcUrl());
+                Statement statement = connection.createStatement()) {
+            statement.execute("SELECT pg_switch_wal()");
+            statement.execute("CREATE TABLE kept ()");
+            // Without a commit, the WAL writer flushes only complete pages.
+            statement.execute("BEGIN; SELECT pg_logical_emit_message(true, 'test', repeat('x', " + bytes + "))");
+            String lastPage = first.server.query("SELECT pg_current_wal_insert_lsn()");
+            for (TestNode standby : List.of(second, third)) {
+                awaitValue(standby, "SELECT '" + lastPage + "' - pg_last_wal_receive_lsn() BETWEEN 1 AND 8192", "t");
+            }
+            first.server.killAll();
+        }
+        cluster.freeze(true, 2);
+        cluster.promote(2, null);
+        first.startAgent();
+
+        awaitReplication(second, third, first);
+        assertThat(rejoinOf(cluster, first)).contains("no rewind was needed");
+        assertThat(cluster.events(3, EventKind.NODE_REJOIN)).isEmpty();
+        return third;
+    }
+
+    @Test
+    void rewindKeepsOwnWalThatNewPrimaryHasRecycled(KafkaBroker broker) throws Exception {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            TestNode second = cluster.standby(2);
+            RecloneTest.disableWalRetention(second);
+            spreadCheckpoint(first);
+            String redo = first.server.query("SELECT redo_wal_file FROM pg_control_checkpoint()");
+            divergeAndFailOver(cluster, first, second, "CREATE TABLE lost ()");
+            second.server.execute("CHECKPOINT");
+            assertThat(RecloneTest.hasSegment(second, redo)).isFalse();
+
+            first.startAgent();
+
+            assertThat(rejoinOf(cluster, first)).contains("rewound: ");
+            awaitReplication(second, first);
+        }
+    }
+
+    /// Completes a checkpoint whose redo position is several segments before its record.
+    private static void spreadCheckpoint(TestNode primary) {
+
+        primary.server.execute("CREATE TABLE dirty AS SELECT generate_series(1, 100000)");
+        String start = primary.server
+                        .query("SELECT current_setting('server_version_num')::int >= 150000")
+                        .equals("t")
+                ? "pg_backup_start('test', false)"
+                : "pg_start_backup('test', false, false)";
+        CompletableFuture<Void> checkpoint =
+                CompletableFuture.runAsync(() -> primary.server.execute("SELECT " + start));
+        awaitValue(primary, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'CheckpointDone'", "1");
+        writeSegments(primary, 3);
+        primary.server.execute("ALTER SYSTEM SET checkpoint_completion_target = 0");
+        primary.server.execute("SELECT pg_reload_conf()");
+        checkpoint.join();
+        assertThat(primary.server.query("SELECT checkpoint_lsn - redo_lsn > 16 * 2 ^ 20 FROM pg_control_checkpoint()"))
+                .isEqualTo("t");
+    }
+
+    @Test
+    @Tag("long")
+    void newPrimaryRetainsWalThatOldPrimaryNeedsForRewind(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            TestNode second = cluster.standby(2);
+            RecloneTest.disableWalRetention(first);
+            second.server.execute("ALTER SYSTEM SET wal_keep_size = '16MB'");
+            second.server.execute("SELECT pg_reload_conf()");
+            awaitValue(first, RETAINING, "0");
+            writeSegments(first, 3);
+            // This checkpoint recycles the old primary's copy of the last common one.
+            divergeAndFailOver(cluster, first, second, "CREATE TABLE lost (); CHECKPOINT");
+            writeSegments(second, 3);
+            second.server.execute("CHECKPOINT");
+
+            first.startAgent();
+
+            assertThat(rejoinOf(cluster, first)).contains("rewound: ");
+            awaitReplication(second, first);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void clonesRewoundNodeIfWalExceededRetentionLimit(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            TestNode second = cluster.standby(2);
+            second.server.execute("ALTER SYSTEM SET wal_keep_size = '16MB'");
+            second.server.execute("ALTER SYSTEM SET max_slot_wal_keep_size = '32MB'");
+            second.server.execute("SELECT pg_reload_conf()");
+            first.server.execute("CHECKPOINT");
+            writeSegments(first, 1);
+            divergeAndFailOver(cluster, first, second, "CREATE TABLE lost ()");
+            writeSegments(second, 4);
+            awaitValue(second, RETAINING + " AND pg_current_wal_lsn() - restart_lsn < 33 * 2 ^ 20", "1");
+            second.server.execute("CHECKPOINT");
+
+            first.startAgent();
+
+            assertThat(rejoinOf(cluster, first)).contains("cloned again", "has already removed the WAL");
+            awaitReplication(second, first);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void divergedWalThatWasNeverReplayedNeedsNoClone(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            TestNode second = cluster.standby(2);
+            TestNode third = cluster.standby(3);
+            third.server.execute("SELECT pg_wal_replay_pause()");
+            first.server.execute("CREATE TABLE kept ()");
+            new PrimaryChanges(cluster).awaitCaughtUp(second, first);
+            third.killAgent();
+            first.killAgent();
+            Signal.STOP.sendTo(Long.parseLong(
+                    first.server.query("SELECT pid FROM pg_stat_replication WHERE application_name = 'n2'")));
+            first.server.execute("CREATE TABLE lost ()");
+            awaitValue(
+                    third,
+                    "SELECT pg_last_wal_receive_lsn() >= '" + first.server.query("SELECT pg_current_wal_flush_lsn()")
+                            + "'",
+                    "t");
+            first.server.killAll();
+            new PrimaryChanges(cluster).promote(second, null, null);
+
+            third.startAgent();
+
+            assertThat(rejoinOf(cluster, third)).contains("rewound: ");
+            awaitReplication(second, third);
+            assertThat(third.server.query("SELECT count(*) FROM kept")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void rejoinsAlthoughOldDataCannotBeDeleted(KafkaBroker broker) throws IOException {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            TestNode second = cluster.standby(2);
+            divergeAndFailOver(cluster, first, second, "CREATE TABLE lost ()");
+            Path data = first.server.dataDirectory();
+            Path foreign = Files.createDirectory(data.resolve("foreign"));
+            Files.writeString(foreign.resolve("file"), "kept");
+            // A test that does not run as root cannot create another user's directory.
+            assertThat(foreign.toFile().setWritable(!Files.getOwner(foreign).equals(Files.getOwner(data))))
+                    .isTrue();
+
+            first.startAgent();
+
+            assertThat(rejoinOf(cluster, first)).contains("cloned again", "foreign/file", "Permission denied");
+            awaitReplication(second, first);
+            assertThat(first.log()).containsOnlyOnce("Cloning this node again").contains("as root");
+            Path remains = DirectoryTrees.entries(data.resolveSibling("")).stream()
+                    .filter(entry -> entry.toString().contains("pgbaton-replaced-"))
+                    .findAny()
+                    .orElseThrow();
+            assertThat(DirectoryTrees.entries(remains)).containsExactly(remains.resolve("foreign"));
+            assertThat(remains.resolve("foreign").toFile().setWritable(true)).isTrue();
+        }
+    }
+
+    /// Loses the primary's host after it has run `unreplicated`.
+    private static void divergeAndFailOver(
+            TestCluster cluster, TestNode primary, TestNode successor, String unreplicated) {
+        PrimaryChanges changes = new PrimaryChanges(cluster);
+        primary.server.execute("CREATE TABLE kept ()");
+        changes.awaitCaughtUp(successor, primary);
+        primary.killAgent();
+        primary.refuseStandbys();
+        primary.server.execute(unreplicated);
+        primary.server.killAll();
+        changes.promote(successor, null, null);
+    }
+
+    private static void writeSegments(TestNode primary, int count) {
+        for (int i = 0; i < count; i++) {
+            primary.server.execute("SELECT pg_logical_emit_message(true, 'test', 'x'), pg_switch_wal()");
+        }
+    }
+
+    private static String rejoinOf(TestCluster cluster, TestNode node) {
+        return await("the rejoin")
+                .atMost(TIMEOUT)
+                .until(() -> cluster.events(node.id.value(), EventKind.NODE_REJOIN), events -> !events.isEmpty())
+                .getFirst()
+                .outcome()
+                .details();
+    }
+
+    private static void awaitReplication(TestNode primary, TestNode... standbys) {
+        primary.server.execute("CREATE TABLE later ()");
+        for (TestNode standby : standbys) {
+            awaitValue(standby, "SELECT to_regclass('later') IS NOT NULL AND to_regclass('lost') IS NULL", "t");
+        }
+    }
+
+    private static void awaitValue(TestNode node, String sql, String expected) {
+        await(sql)
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> node.server.query(sql).equals(expected));
+    }
+
+    private static long pidOf(TestNode node, String backendType) {
+        return Long.parseLong(
+                node.server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = '" + backendType + "'"));
+    }
+}
