@@ -2,6 +2,7 @@ package io.pgbaton.agent;
 
 import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.postgres.UnloggedRelations;
 import io.pgbaton.agent.rejoin.StandbyMoves;
@@ -103,7 +104,7 @@ final class MoveMessages {
     }
 
     /// Reports a failed move, which is retried indefinitely. The first failures are warnings, the third also emits
-    /// an event, and later ones are logged at debug level.
+    /// an event, and later ones are reported only if they have a new cause.
     void failed(Move move, String reason) {
         switch (backoff.reporting()) {
             case WARN -> LOG.warn("Failed to {}, will retry: {}", action(move), reason);
@@ -112,19 +113,30 @@ final class MoveMessages {
                         "Failed to {} repeatedly, will keep retrying (at least every 30 s) without further warnings: {}",
                         action(move),
                         reason);
-                eventOf(move)
-                        .filter(_ -> backoff.isNewCause(move, reason))
-                        .ifPresent(kind ->
-                                events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason)));
+                emitOnce(move, reason);
             }
-            case DEBUG_ONLY -> LOG.debug("Failed to {}: {}", action(move), reason);
+            case DEBUG_ONLY -> {
+                LOG.debug("Failed to {}: {}", action(move), reason);
+                if (!standbyMoves.hasFailedClones() && emitOnce(move, reason)) {
+                    LOG.warn("Failed to {}, will keep retrying: {}", action(move), reason);
+                }
+            }
         }
+    }
+
+    /// Returns whether an event was emitted.
+    private boolean emitOnce(Move move, String reason) {
+        String advice = move instanceof Move.Start ? ". " + RepairPolicy.START_ADVICE : "";
+        Optional<EventKind> event = eventOf(move).filter(_ -> backoff.isNewCause(move, reason));
+        event.ifPresent(
+                kind -> events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason + advice)));
+        return event.isPresent();
     }
 
     private Optional<EventKind> eventOf(Move move) {
         return switch (move) {
             case Move.Start _ ->
-                standbyMoves.hasUnreportedClone() ? Optional.of(EventKind.STANDBY_CLONE) : Optional.empty();
+                Optional.of(standbyMoves.hasUnreportedClone() ? EventKind.STANDBY_CLONE : EventKind.NODE_REJOIN);
             case Move.Follow _ -> Optional.of(EventKind.STANDBY_FOLLOW);
             case Move.Rejoin _ -> Optional.of(EventKind.NODE_REJOIN);
             case Move.Clone _ -> Optional.of(EventKind.STANDBY_CLONE);

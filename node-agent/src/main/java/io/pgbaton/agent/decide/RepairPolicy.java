@@ -7,6 +7,11 @@ public final class RepairPolicy {
     /// The last resort for a standby, as a clause for messages.
     public static final String REINIT_ADVICE = "run `pgbaton node reinit` to replace this node's data with a new copy";
 
+    /// The advice for a server that keeps failing to start.
+    public static final String START_ADVICE =
+            "The agent retries until the cause is fixed. If the data is damaged and another node is primary, "
+                    + REINIT_ADVICE;
+
     /// The delays between unsuccessful base backups. The agent stops cloning when they are used up.
     private static final long[] BACKOFF_MILLIS = {0, 10_000, 60_000, 600_000};
 
@@ -61,8 +66,8 @@ public final class RepairPolicy {
 
     private static Repair clone(String reason, RepairAttempts tried, Options options) {
         if (!options.cloneAllowed()) {
-            return new Repair.NeedsOperator(reason + "; rejoin_by_clone is off, so empty " + options.directory()
-                    + " and run `pgbaton standby clone`");
+            return new Repair.NeedsOperator(reason
+                    + "; rejoin_by_clone is off, so run `pgbaton node reinit` to replace " + options.directory());
         }
         if (isStopped(tried, options.millisSinceClone())) {
             return new Repair.NeedsOperator(reason + "; " + stopped(tried));
@@ -82,7 +87,7 @@ public final class RepairPolicy {
     /// Describes that state and how to leave it.
     public static String stopped(RepairAttempts tried) {
         return "the agent has stopped cloning, because " + tried.clones() + " base backups produced no working standby."
-                + " Fix the cause, then reload the agent, or run `pgbaton node rejoin` or `pgbaton standby clone`";
+                + " Fix the cause, then reload the agent, or run `pgbaton node rejoin` or `pgbaton node reinit`";
     }
 
     /// Returns the remaining delay before the next base backup, `sinceLast` milliseconds after the previous one

@@ -22,6 +22,11 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
     private static final int TAIL_BYTES = 16_384;
     private static final Pattern STARTUP_LINE = Pattern.compile("starting PostgreSQL [0-9]");
     private static final Pattern RECOVERY_ENDED = Pattern.compile("startup process \\(PID ([0-9]+)\\)");
+
+    /// A FATAL error exits with code 1, and a PANIC aborts with signal 6.
+    private static final Pattern RECOVERY_FAILED =
+            Pattern.compile(RECOVERY_ENDED + " (exited with exit code 1|was terminated by signal 6)\\b");
+
     private static final Pattern FATAL_LINE = Pattern.compile("(?:FATAL|PANIC): +(.*)");
 
     /// The prefix of errors sent to clients while the server is not accepting connections.
@@ -64,7 +69,7 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
                 .mapToInt(found -> found.start())
                 .max()
                 .orElse(0);
-        return RECOVERY_ENDED.matcher(text).find(from) ? startupError(dataDirectory) : Optional.empty();
+        return RECOVERY_FAILED.matcher(text).find(from) ? startupError(dataDirectory) : Optional.empty();
     }
 
     /// Returns the logging collector's directory, if the collector is enabled.

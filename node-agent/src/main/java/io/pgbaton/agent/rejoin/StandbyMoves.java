@@ -1,7 +1,6 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.InheritedSettingsRepair;
 import io.pgbaton.agent.action.LineageTracker;
 import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.action.MoveScope;
@@ -13,7 +12,6 @@ import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.UpstreamNode;
-import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
@@ -26,14 +24,11 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 
 /// Makes this server a standby of another node: with a reload if its WAL is part of that node's history, otherwise
 /// with a rewind, and as a last resort with a new base backup (rules F8, R2).
 public final class StandbyMoves {
-
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final ServerContext server;
     private final ClusterContext cluster;
@@ -46,7 +41,7 @@ public final class StandbyMoves {
     private final StandbyInspection inspection;
     private final RejoinProcedure procedure;
     private final RejoinReport report;
-    private final InheritedSettingsRepair inheritedSettings;
+    private final StandbyStart starter;
 
     public StandbyMoves(ServerContext server, ClusterContext cluster, LineageTracker lineage) {
         this.server = server;
@@ -59,7 +54,7 @@ public final class StandbyMoves {
         this.report = new RejoinReport(
                 server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
         this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
-        this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
+        this.starter = new StandbyStart(server, cluster, replicationSettings);
         this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
         this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
         this.wal = new MissingWalCheck(server, cluster, replicationSettings);
@@ -68,7 +63,7 @@ public final class StandbyMoves {
                 server,
                 cluster,
                 new RejoinProcedure.Steps(
-                        replicationSettings, timelines, attachment, wal, inspection, rebuild, this::startOnce),
+                        replicationSettings, timelines, attachment, wal, inspection, rebuild, starter::run),
                 attempts,
                 report);
     }
@@ -98,6 +93,11 @@ public final class StandbyMoves {
         return report.hasPendingClone();
     }
 
+    /// Retries of a base backup are reported together, when the agent stops cloning.
+    public boolean hasFailedClones() {
+        return attempts.tried().clones() > 0;
+    }
+
     /// Called when an operator requests a rejoin or a clone.
     public void requested(RequestId request) {
         attempts.requested(request);
@@ -114,7 +114,7 @@ public final class StandbyMoves {
     /// can be compared first (rule R4).
     public MoveResult start(Move.Source source, MoveScope scope) {
         boolean inDoubt = source instanceof Move.From && timelines.isInDoubt();
-        MoveResult started = startOnce(inDoubt ? new Move.NoUpstream() : source);
+        MoveResult started = starter.run(inDoubt ? new Move.NoUpstream() : source);
         Optional<StandbyDiagnosis.Lost> unusable =
                 started instanceof MoveResult.Failed failed ? inspection.unusable(failed) : Optional.empty();
         if (unusable.isEmpty() || !(source instanceof Move.From(NodeId upstream))) {
@@ -131,28 +131,6 @@ public final class StandbyMoves {
             return procedure.applyRemedy(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
         } catch (SQLException | IOException e) {
             return MoveResult.failed("cannot clone from " + name(upstream) + ": " + ServerContext.oneLine(e));
-        }
-    }
-
-    private MoveResult startOnce(Move.Source source) {
-        try {
-            Optional<String> problem = inheritedSettings.beforeStart();
-            if (problem.isPresent()) {
-                return MoveResult.failed(problem.get());
-            }
-            server.postgres().configure(replicationSettings.required(server.isRestoring()));
-            switch (source) {
-                case Move.AsConfigured _ -> {}
-                case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
-                case Move.From(NodeId upstream) ->
-                    server.postgres().configure(replicationSettings.toFollow(conninfo(upstream)));
-            }
-            Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
-            server.observer().observe();
-            cluster.heartbeats().publish();
-            return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());
-        } catch (SQLException | IOException e) {
-            return MoveResult.failed(ServerContext.oneLine(e));
         }
     }
 

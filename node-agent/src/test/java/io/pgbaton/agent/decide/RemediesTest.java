@@ -48,7 +48,7 @@ class RemediesTest {
     void requiresOperatorIfCloningIsDisabled() {
         assertThat(RepairPolicy.next(GONE, RepairAttempts.NOTHING, NO_CLONE))
                 .isEqualTo(new Repair.NeedsOperator(
-                        "n1 has no WAL; rejoin_by_clone is off, so empty /data and run" + " `pgbaton standby clone`"));
+                        "n1 has no WAL; rejoin_by_clone is off, so run `pgbaton node reinit` to replace /data"));
     }
 
     @Test

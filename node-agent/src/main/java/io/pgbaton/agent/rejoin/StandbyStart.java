@@ -1,0 +1,93 @@
+package io.pgbaton.agent.rejoin;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.InheritedSettingsRepair;
+import io.pgbaton.agent.action.MoveResult;
+import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.RecoveryFailure;
+import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.parameters.ManagedParameters;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.NodeId;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts the server as a standby, and detects a recovery that fails only after the start has succeeded.
+final class StandbyStart {
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyStart.class);
+
+    /// How long the control loop waits for the server to accept connections. A longer recovery continues.
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final int REPORT_AFTER_FAILURES = 3;
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final ReplicationSettings replicationSettings;
+    private final InheritedSettingsRepair inheritedSettings;
+    private boolean lastStartSucceeded;
+    private Optional<String> lastError = Optional.empty();
+    private int failures;
+
+    StandbyStart(ServerContext server, ClusterContext cluster, ReplicationSettings replicationSettings) {
+        this.server = server;
+        this.cluster = cluster;
+        this.replicationSettings = replicationSettings;
+        this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
+    }
+
+    MoveResult run(Move.Source source) {
+        // After a rewind or clone, the server log describes the previous data.
+        boolean sameData = server.directory().lastLocalTimeline().isPresent();
+        Optional<String> error =
+                lastStartSucceeded && sameData ? server.postgres().recoveryError() : Optional.empty();
+        error.ifPresent(this::countFailure);
+        MoveResult result = error.filter(RecoveryFailure::isUnrecoverable)
+                .map(cause -> MoveResult.failed("recovery failed: " + cause))
+                .orElseGet(() -> configureAndStart(source));
+        lastStartSucceeded = result instanceof MoveResult.Done;
+        return result;
+    }
+
+    private void countFailure(String error) {
+        failures = lastError.equals(Optional.of(error)) ? failures + 1 : 1;
+        lastError = Optional.of(error);
+        if (failures == REPORT_AFTER_FAILURES) {
+            String message = "Recovery keeps failing: " + error + ". " + RepairPolicy.START_ADVICE;
+            LOG.error("{}", message);
+            cluster.events().emit(EventKind.NODE_REJOIN, Events.Content.failed(message));
+        }
+    }
+
+    private MoveResult configureAndStart(Move.Source source) {
+        try {
+            Optional<String> problem = inheritedSettings.beforeStart();
+            if (problem.isPresent()) {
+                return MoveResult.failed(problem.get());
+            }
+            server.postgres().configure(replicationSettings.required(server.isRestoring()));
+            switch (source) {
+                case Move.AsConfigured _ -> {}
+                case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
+                case Move.From(NodeId upstream) ->
+                    server.postgres()
+                            .configure(replicationSettings.toFollow(replicationSettings.conninfoOf(
+                                    cluster.decisions().log().view(), upstream)));
+            }
+            Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
+            server.observer().observe();
+            cluster.heartbeats().publish();
+            return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());
+        } catch (SQLException | IOException e) {
+            return MoveResult.failed(ServerContext.oneLine(e));
+        }
+    }
+}
