@@ -35,6 +35,7 @@ import io.pgbaton.cli.member.StandbyUnregisterCommand;
 import io.pgbaton.cli.member.WitnessRegisterCommand;
 import io.pgbaton.cli.member.WitnessUnregisterCommand;
 import io.pgbaton.cli.node.NodeCheckCommand;
+import io.pgbaton.cli.node.NodeReinitCommand;
 import io.pgbaton.cli.node.NodeRejoinCommand;
 import io.pgbaton.cli.node.NodeServiceCommand;
 import io.pgbaton.cli.node.NodeStatusCommand;
@@ -155,6 +156,7 @@ final class CommandCatalog {
                 new Entry("status", NodeStatusCommand::new),
                 new Entry("check", NodeCheckCommand::new),
                 new Entry("rejoin", NodeRejoinCommand::new),
+                new Entry("reinit", NodeReinitCommand::new),
                 new Entry("service", NodeServiceCommand::new),
                 new Entry("enrol", NodeEnrolCommand::new));
         tree.object(

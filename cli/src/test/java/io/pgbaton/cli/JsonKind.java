@@ -106,6 +106,7 @@ enum JsonKind {
             "witness register",
             "witness unregister",
             "node rejoin",
+            "node reinit",
             "node service",
             "service pause",
             "service unpause",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.request.RequestStatus.State;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,7 +38,12 @@ class NodeRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"primary, register, PROMOTION_FAIL", "standby, clone, BAD_BASEBACKUP", "node, rejoin, REJOIN_FAIL"})
+    @CsvSource({
+        "primary, register, PROMOTION_FAIL",
+        "standby, clone, BAD_BASEBACKUP",
+        "node, rejoin, REJOIN_FAIL",
+        "node, reinit, BAD_BASEBACKUP"
+    })
     void failureUsesRepmgrExitCode(String object, String verb, ExitCode code) {
         Run run = submit(object, verb, State.FAILED);
 
@@ -62,5 +68,14 @@ class NodeRequestsTest {
         assertThat(run.err())
                 .isEqualTo("pgbaton: no node specified: use --node-id N, or -f with the node's agent.conf\n");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
+    }
+
+    @Test
+    void reinitRequestsCloneThatReplacesData() {
+        Run run = submit("node", "reinit", State.DONE);
+
+        assertThat(failover.requests().getFirst())
+                .contains("\"clone-standby\",\"node\":3,\"options\":{\"replace\":true}");
+        assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 }

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
 import io.pgbaton.contracts.request.ServiceAction;
@@ -85,6 +86,9 @@ public final class RequestLedger {
     /// Returns the node events that complete a request, or null if an event from the service completes it.
     private static @Nullable CompletionEvents awaitedBy(Request.Wish wish) {
         return switch (wish) {
+            case Request.CloneStandby clone
+            when CloneOptions.replacesData(clone.options()) ->
+                CompletionEvents.of(clone.node(), EventKind.STANDBY_CLONE);
             case Request.CloneStandby clone ->
                 // an interrupted clone is resumed as a rejoin
                 CompletionEvents.of(clone.node(), EventKind.STANDBY_CLONE, EventKind.NODE_REJOIN);

@@ -14,6 +14,7 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
@@ -407,6 +408,37 @@ class FailoverTest {
         world.submit(new Request.CloneStandby(new NodeId(4), new NodeId(9), null));
         assertThat(refusal()).contains("node 9 is not another server of this cluster");
         assertThat(world.logged(Decision.Clone.class)).isEmpty();
+    }
+
+    @Test
+    void reinitializesStandbyThatOperatorStopped() {
+        world.submit(new Request.ServeNode(new NodeId(2), ServiceAction.STOP));
+        world.run(SOON);
+        world.submit(reinit(2));
+        world.run(SOON);
+        assertThat(CloneOptions.replacesData(
+                        world.logged(Decision.Clone.class).getLast().options()))
+                .isTrue();
+        assertThat(world.logged(Decision.ViewChanged.class))
+                .anyMatch(changed -> changed.toString().contains("requested to clone and start"));
+    }
+
+    @Test
+    void refusesReinitOfPrimaryOrWithoutPrimary() {
+        world.submit(reinit(1));
+        assertThat(refusal()).contains("is the primary");
+        world.submit(new Request.Pause("test", null));
+        world.run(SOON);
+        world.agent(1).silent = true;
+        world.run(Duration.ofSeconds(10));
+        world.submit(reinit(2));
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.count(EventKind.REQUEST_REFUSED)).isEqualTo(2);
+        assertThat(world.logged(Decision.Clone.class)).isEmpty();
+    }
+
+    private static Request.Wish reinit(int node) {
+        return new Request.CloneStandby(new NodeId(node), null, CloneOptions.NONE.replacing(true));
     }
 
     /// The refusal must not advise emptying a data directory that is being filled.

@@ -190,6 +190,13 @@ public final class Cloner {
         }
     }
 
+    /// Whether the data directory has a server that has run here, and of which no clone has replaced any part.
+    public boolean hasOldServer() throws IOException {
+        return directory.hasServer()
+                && directory.lastLocalTimeline().isPresent()
+                && !CopySeal.isSealed(directory.path());
+    }
+
     /// What an agent that stopped during a clone left behind.
     public enum Leftover {
         NOTHING,

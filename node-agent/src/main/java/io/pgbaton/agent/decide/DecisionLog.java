@@ -128,6 +128,10 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
         return with(orders.served(done));
     }
 
+    public DecisionLog withoutReinit() {
+        return with(orders.withoutReinit());
+    }
+
     private DecisionLog with(PendingCommands changed) {
         return new DecisionLog(self, view, changed, ignored, lost);
     }

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.request.CloneOptions;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 /// start or stop.
 ///
 /// `freezeCount` counts the freezes read so far. A repeated freeze needs another response, because the first may
-/// have been lost. `serve` runs once and is removed with [#served].
+/// have been lost. `serve` runs once and is removed with [#served]. `reinit` also runs once, and the commands that
+/// a stuck standby keeps receiving do not replace it.
 public record PendingCommands(
         Decision.@Nullable Freeze freeze,
         long freezeCount,
         Decision.@Nullable NodeCommand command,
         DesiredState desiredState,
-        Decision.@Nullable Serve serve) {
+        Decision.@Nullable Serve serve,
+        Decision.@Nullable Clone reinit) {
 
     /// Whether an operator last requested the server to run or to stop. `UNSPECIFIED` keeps the state that is on
     /// disk.
@@ -27,23 +30,27 @@ public record PendingCommands(
         RUNNING
     }
 
-    static final PendingCommands NONE = new PendingCommands(null, 0, null, DesiredState.UNSPECIFIED, null);
+    static final PendingCommands NONE = new PendingCommands(null, 0, null, DesiredState.UNSPECIFIED, null, null);
 
     PendingCommands with(Decision.Freeze opened) {
-        return new PendingCommands(opened, freezeCount + 1, command, desiredState, serve);
+        return new PendingCommands(opened, freezeCount + 1, command, desiredState, serve, reinit);
     }
 
     PendingCommands with(Decision.NodeCommand received) {
         return switch (received) {
-            case Decision.Stop _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.STOPPED, null);
-            case Decision.Start _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.RUNNING, serve);
+            case Decision.Stop _ -> new PendingCommands(freeze, freezeCount, null, DesiredState.STOPPED, null, reinit);
+            case Decision.Start _ ->
+                new PendingCommands(freeze, freezeCount, null, DesiredState.RUNNING, serve, reinit);
             case Decision.Promote promote ->
-                new PendingCommands(freeze, freezeCount, withTail(promote), DesiredState.RUNNING, serve);
+                new PendingCommands(freeze, freezeCount, withTail(promote), DesiredState.RUNNING, serve, reinit);
+            case Decision.Clone clone
+            when CloneOptions.replacesData(clone.options()) ->
+                new PendingCommands(freeze, freezeCount, command, DesiredState.RUNNING, serve, clone);
             case Decision.Rejoin _, Decision.Clone _ ->
-                new PendingCommands(freeze, freezeCount, received, DesiredState.RUNNING, serve);
+                new PendingCommands(freeze, freezeCount, received, DesiredState.RUNNING, serve, reinit);
             case Decision.Follow _, Decision.Fence _ ->
-                new PendingCommands(freeze, freezeCount, received, desiredState, serve);
-            case Decision.Serve once -> new PendingCommands(freeze, freezeCount, command, desiredState, once);
+                new PendingCommands(freeze, freezeCount, received, desiredState, serve, reinit);
+            case Decision.Serve once -> new PendingCommands(freeze, freezeCount, command, desiredState, once, reinit);
         };
     }
 
@@ -64,7 +71,13 @@ public record PendingCommands(
 
     /// Removes `done`, unless another action has replaced it.
     PendingCommands served(Decision.Serve done) {
-        return done.equals(serve) ? new PendingCommands(freeze, freezeCount, command, desiredState, null) : this;
+        return done.equals(serve)
+                ? new PendingCommands(freeze, freezeCount, command, desiredState, null, reinit)
+                : this;
+    }
+
+    PendingCommands withoutReinit() {
+        return new PendingCommands(freeze, freezeCount, command, desiredState, serve, null);
     }
 
     /// Drops what the new view supersedes: a finished election, a command of an older term, and the fence of an
@@ -75,7 +88,8 @@ public record PendingCommands(
                 && freezing.next().equals(freeze.term());
         boolean aborted = command instanceof Decision.Fence && view.phase() instanceof Phase.Steady;
         boolean current = command != null && command.term().equals(view.term()) && !aborted;
-        return new PendingCommands(open ? freeze : null, freezeCount, current ? command : null, desiredState, serve);
+        return new PendingCommands(
+                open ? freeze : null, freezeCount, current ? command : null, desiredState, serve, reinit);
     }
 
     public Optional<Decision.Freeze> openElection() {

@@ -43,8 +43,8 @@ public final class RetentionRules {
                 || downstream(view, self).stream().anyMatch(name -> busy || !attached.contains(name + ":streaming"));
     }
 
-    /// Returns the most bytes to retain: a quarter of the space that would be free without the slot, and no more than
-    /// `max_slot_wal_keep_size`, which is negative if there is no such limit.
+    /// Returns the most bytes to retain: a quarter of the space that would be free without the slot, and no more
+    /// than `max_slot_wal_keep_size`, which is negative if there is no such limit.
     public static long limit(long retained, long free, long maxSlotWalKeepSize) {
         long share = retained / DISK_SHARE_DIVISOR + free / DISK_SHARE_DIVISOR;
         return maxSlotWalKeepSize < 0 ? share : Math.min(share, maxSlotWalKeepSize);

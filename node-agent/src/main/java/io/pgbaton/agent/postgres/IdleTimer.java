@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Detects whether processes are working, from the kernel's counters of their I/O and CPU time. It gives a timeout to
-/// work whose duration depends on the size of the database.
+/// Detects whether processes are working, from the kernel's counters of their I/O and CPU time. It gives a timeout
+/// to work whose duration depends on the size of the database.
 final class IdleTimer {
     private static final long SAMPLE_NANOS = Duration.ofMillis(500).toNanos();
 

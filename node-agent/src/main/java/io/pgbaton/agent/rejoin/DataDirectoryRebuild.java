@@ -99,7 +99,36 @@ final class DataDirectoryRebuild {
         server.state().markRebuilt();
     }
 
+    /// Replaces the data of the stopped server. The marker has `replace` only if the old data is usable.
+    Postgres.Outcome replace(Conninfo source, CloneOptions options, BooleanSupplier cancelled)
+            throws IOException, SQLException {
+        boolean usable = !server.state().isRebuildIncomplete() && copier.hasOldServer();
+        try {
+            return backup(source, options.replacing(usable), Rebuild.NONE, cloner(server, cancelled));
+        } finally {
+            boolean _ = abandonReplacement();
+        }
+    }
+
+    /// Returns to the old data if a replacement ended before it changed that data. Returns whether it did.
+    boolean abandonReplacement() {
+        try {
+            if (CloneOptions.replacesData(CloneMarker.parse(server.state().rebuildMethod())) && copier.hasOldServer()) {
+                keepUnchanged();
+                return true;
+            }
+        } catch (IOException e) {
+            LOG.warn("Failed to return to the old data, so this node will be cloned: {}", ServerContext.oneLine(e));
+        }
+        return false;
+    }
+
     Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
+        return backup(source, options.replacing(false), purpose, copier);
+    }
+
+    private Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose, Cloner cloner)
+            throws IOException, SQLException {
         if (server.config().server().replication().slots()) {
             // Create the slot before the copy starts. An existing slot may have lost its WAL.
             upstreams.createSlot(source, replicationSettings.slot());
@@ -110,7 +139,7 @@ final class DataDirectoryRebuild {
         Progress progress = new Progress();
         RepairAttempts before = attempts.tried();
         return whileMarked(CloneMarker.format(options), purpose, source, () -> {
-            Postgres.Outcome copied = copier.run(
+            Postgres.Outcome copied = cloner.run(
                     new Cloner.Request(
                             new Cloner.Source(source, replicationSettings.forBackup(source)),
                             options,

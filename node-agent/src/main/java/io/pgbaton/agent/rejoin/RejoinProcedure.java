@@ -102,8 +102,8 @@ final class RejoinProcedure {
         return server.observer().last().state() == ServerState.STARTING;
     }
 
-    /// Handles a server that waits for WAL before it accepts connections. The node from which it was rewound or cloned
-    /// may have failed since.
+    /// Handles a server that waits for WAL before it accepts connections. The node from which it was rewound or
+    /// cloned may have failed since.
     private MoveResult resumeRecovery(Attempt attempt) throws SQLException, IOException {
         boolean hasUpstream = !server.directory()
                 .autoConf()

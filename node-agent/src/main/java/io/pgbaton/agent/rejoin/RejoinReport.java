@@ -33,7 +33,7 @@ final class RejoinReport {
     private Stored stored;
 
     /// The record before the current rebuild started.
-    private RejoinRecord beforeRebuild = RejoinRecord.EMPTY;
+    private RejoinRecord beforeRebuild;
 
     /// [#healthy] emitted `node_rejoin` and the node has been healthy since. A pending move must not contradict it.
     private boolean justReported;
@@ -64,6 +64,7 @@ final class RejoinReport {
         this.events = events;
         this.examine = examine;
         this.stored = read(file, rewound);
+        this.beforeRebuild = stored.record();
     }
 
     private static Stored read(Path file, boolean rewound) {

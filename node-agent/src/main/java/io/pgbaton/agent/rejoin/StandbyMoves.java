@@ -22,6 +22,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -41,6 +42,7 @@ public final class StandbyMoves {
     private final StandbyInspection inspection;
     private final RejoinProcedure procedure;
     private final RejoinReport report;
+    private final Reinitialization reinit;
     private final StandbyStart starter;
 
     public StandbyMoves(ServerContext server, ClusterContext cluster, LineageTracker lineage) {
@@ -55,6 +57,7 @@ public final class StandbyMoves {
                 server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
         this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
         this.starter = new StandbyStart(server, cluster, replicationSettings);
+        this.reinit = new Reinitialization(server, cluster, rebuild, attempts, report);
         this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
         this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
         this.wal = new MissingWalCheck(server, cluster, replicationSettings);
@@ -107,6 +110,8 @@ public final class StandbyMoves {
     public void cleanUp() {
         if (rebuild.cleanUp() && report.lastRebuild().method() != RejoinRecord.Method.CLONE) {
             report.cloned("Clone finished: installed the copy taken by a previous agent process");
+        } else if (rebuild.abandonReplacement()) {
+            reinit.reportFailure("the agent was restarted during the copy");
         }
     }
 
@@ -203,6 +208,10 @@ public final class StandbyMoves {
     }
 
     public MoveResult copy(Move.Clone move) {
+        if (CloneOptions.replacesData(move.options())) {
+            cluster.decisions().takeReinit().ifPresent(reinit::run);
+            return MoveResult.DONE;
+        }
         try {
             Conninfo source = conninfo(move.upstream());
             CloneCheck check = new CloneCheck(server, cluster, attempts);

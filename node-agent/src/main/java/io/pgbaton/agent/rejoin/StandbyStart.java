@@ -25,7 +25,7 @@ final class StandbyStart {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyStart.class);
 
     /// How long the control loop waits for the server to accept connections. A longer recovery continues.
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
     private static final int REPORT_AFTER_FAILURES = 3;
 

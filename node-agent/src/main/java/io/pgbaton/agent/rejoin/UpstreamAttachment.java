@@ -113,8 +113,8 @@ final class UpstreamAttachment {
 
     /// Waits until the server streams from `upstream`. An empty `timeline` accepts any timeline.
     ///
-    /// `timeout` counts from the last progress of replay, because PostgreSQL connects to the upstream only after it has
-    /// replayed its local WAL.
+    /// `timeout` counts from the last progress of replay, because PostgreSQL connects to the upstream only after
+    /// it has replayed its local WAL.
     MoveResult awaitStreaming(Optional<Timeline> timeline, Conninfo upstream, MoveScope scope, Duration timeout) {
         while (true) {
             Optional<Lsn> before = replayed(server.observer().observe());

@@ -44,6 +44,7 @@ public final class DecisionLogState {
             served(earlier);
         }
         if (!caughtUp) {
+            var _ = takeReinit();
             votesFrom = log.lowestVotableTerm();
         }
         caughtUp = true;
@@ -62,6 +63,13 @@ public final class DecisionLogState {
 
     public synchronized void served(Decision.Serve done) {
         log = log.served(done);
+    }
+
+    /// Removes and returns the pending reinitialization.
+    public synchronized Optional<Decision.Clone> takeReinit() {
+        Optional<Decision.Clone> pending = Optional.ofNullable(log.orders().reinit());
+        log = log.withoutReinit();
+        return pending;
     }
 
     /// Returns the pending one-time action if it was read more than `age` ago.

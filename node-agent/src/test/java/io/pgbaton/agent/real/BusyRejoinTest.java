@@ -31,7 +31,7 @@ class BusyRejoinTest {
     @Test
     void partialRecordIsNotDivergence(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode standby = followAfterPartialRecord(cluster, 20_000);
+            TestNode standby = followAfterPartialRecord(cluster, "20000");
 
             assertThat(standby.log()).doesNotContain("Restarting PostgreSQL", "Rejoining");
         }
@@ -41,11 +41,13 @@ class BusyRejoinTest {
     @Tag("long")
     void partialRecordThatCrossesSegmentsDoesNotBlockStreaming(KafkaBroker broker) throws Exception {
         try (TestCluster cluster = new TestCluster(broker)) {
-            followAfterPartialRecord(cluster, 17 << 20);
+            // The record ends in the middle of the next segment's first page. Each page has a header of 24 bytes.
+            followAfterPartialRecord(
+                    cluster, "((2 ^ 24 - (pg_current_wal_insert_lsn() - '0/0') % 16777216) * 8168 / 8192)::int + 4000");
         }
     }
 
-    private static TestNode followAfterPartialRecord(TestCluster cluster, int bytes) throws SQLException {
+    private static TestNode followAfterPartialRecord(TestCluster cluster, String bytes) throws SQLException {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
         TestNode third = cluster.standby(3);

@@ -234,6 +234,7 @@ class EveryCommandTest {
         standby switchover --to 1                 | 18 | n1 is already the primary
         standby switchover --cancel               | 18 | no switchover is planned
         standby switchover --to 2 --at 2020-01-01T00:00:00Z | 18 | is in the past
+        node reinit --node-id 1                   | 1  | n1 is the primary
         node rejoin --node-id 1                   | 1  | n1 is the primary
         node rejoin --node-id 2                   | 1  | n2 is already a streaming standby
         node rejoin --node-id 9                   | 1  | node 9 is not a server of this cluster

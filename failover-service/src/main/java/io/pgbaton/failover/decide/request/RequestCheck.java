@@ -8,10 +8,8 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
-import io.pgbaton.failover.decide.membership.CascadingReplication;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
-import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +31,8 @@ public record RequestCheck(Situation situation) {
             case Request.FollowUpstream follow -> new MembershipRequests(situation).follow(follow);
             case Request.ServeNode serve -> new ServerActionRequests(situation).check(serve);
             case Request.PromoteStandby(NodeId to) -> promote(to);
-            case Request.CloneStandby clone -> clone(clone.node(), clone.upstream());
+            case Request.CloneStandby clone ->
+                checkPrimary().orElseGet(() -> new CloneRequests(situation).check(clone));
             case Request.RejoinNode(NodeId node) -> rejoin(node);
             case Request.Pause _, Request.Resume _, Request.Acknowledge _ -> PolicyRequests.check(situation, wish);
             case Request.LabelCluster label -> new LabelRequests(situation).check(label);
@@ -135,32 +134,6 @@ public record RequestCheck(Situation situation) {
                                 + situation.view().cluster() + " --to-node-id "
                                 + to + (situation.lease().hasCertainlyEnded() ? "" : " --unreachable-stopped")
                                 + "` to promote it anyway");
-    }
-
-    private Feasibility clone(NodeId id, @Nullable NodeId upstream) {
-        Optional<Feasibility> obstacle = checkPrimary();
-        if (obstacle.isPresent()) {
-            return obstacle.get();
-        }
-        NodeEvidence node = situation.of(id);
-        if (node.described().isEmpty() || !situation.isReporting(id)) {
-            return Feasibility.notYet("no recent heartbeat from the agent of node " + id);
-        }
-        String name = situation.name(id);
-        if (node.heartbeat().orElseThrow().server().state() == ServerState.REBUILDING) {
-            return Feasibility.refused(
-                    name + " is being rebuilt; wait until it finishes (`pgbaton cluster show` shows the progress)");
-        }
-        if (!node.is(NodeCondition.EMPTY)) {
-            return Feasibility.refused(
-                    "the data directory of " + name + " is not empty; empty it first, or rejoin the node");
-        }
-        String objection = upstream == null ? null : new CascadingReplication(situation).objection(id, upstream);
-        if (objection != null) {
-            return Feasibility.refused(objection);
-        }
-        String source = upstream == null ? situation.primaryName() : situation.name(upstream);
-        return Feasibility.possible("copy " + source + " to " + name, "start it and stream from " + source);
     }
 
     private Feasibility rejoin(NodeId id) {

@@ -3,7 +3,6 @@ package io.pgbaton.failover.decide.request;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
@@ -147,7 +146,7 @@ public final class RequestDispatcher {
                 new MembershipRequests(situation).execute(draft, request);
             case Request.ServeNode wish -> new ServerActionRequests(situation).execute(draft, request, wish);
             case Request.PromoteStandby(NodeId to) -> choose(new Phase.Switchover(request.id(), to), CHOSEN, false);
-            case Request.CloneStandby wish -> clone(request, wish);
+            case Request.CloneStandby wish -> new CloneRequests(situation).execute(draft, request, wish);
             case Request.RejoinNode(NodeId node) -> rejoin(node, request.id());
             case Request.Pause wish -> PolicyRequests.pause(situation, draft, request, wish);
             case Request.Resume _ -> PolicyRequests.resume(situation, draft, request);
@@ -212,21 +211,6 @@ public final class RequestDispatcher {
                         released,
                         switchover),
                 "An operator opened a new election");
-    }
-
-    private void clone(Request request, Request.CloneStandby wish) {
-        NodeId upstream = wish.upstream() == null ? situation.primary() : wish.upstream();
-        if (wish.upstream() != null) {
-            new MembershipRequests(situation).recordUpstream(draft, request, wish.node(), upstream);
-        }
-        draft.command(version -> new Decision.Clone(
-                situation.view().cluster(),
-                version,
-                situation.view().term(),
-                wish.node(),
-                upstream,
-                wish.options(),
-                request.id()));
     }
 
     private void rejoin(NodeId node, RequestId request) {

@@ -6,6 +6,7 @@ import static io.pgbaton.credentials.AccessRole.VIEWER;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.credentials.AccessRole;
@@ -182,6 +183,7 @@ public final class AccessTable {
                     case RELOAD, CHECKPOINT -> OPERATOR;
                     case START, STOP, RESTART -> ADMIN;
                 };
+            case Request.CloneStandby clone -> CloneOptions.replacesData(clone.options()) ? ADMIN : OPERATOR;
             case Request.StartOperation start -> roleFor(start.operation().action());
             case Request.ControlOperation control ->
                 switch (control.signal()) {
@@ -193,7 +195,6 @@ public final class AccessTable {
                     Request.Resume _,
                     Request.Acknowledge _,
                     Request.FollowUpstream _,
-                    Request.CloneStandby _,
                     Request.RejoinNode _,
                     Request.RepeatView _ -> OPERATOR;
             case Request.RegisterPrimary _,

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.credentials.AccessRole;
@@ -153,6 +154,7 @@ class AccessTableTest {
                 new Request.ReregisterPrimary(SECOND, null),
                 new Request.RemoveCluster(null),
                 new Request.RegisterNode(SECOND),
+                new Request.CloneStandby(SECOND, null, CloneOptions.NONE.replacing(true)),
                 new Request.UnregisterNode(SECOND, false),
                 new Request.ServeNode(SECOND, ServiceAction.START),
                 new Request.ServeNode(SECOND, ServiceAction.STOP),

@@ -24,8 +24,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The WAL segments from before a fork, which both servers have in common. `pg_rewind` and the recovery after it need
-/// them from the last common checkpoint onward, but either server may have recycled some.
+/// The WAL segments from before a fork, which both servers have in common. `pg_rewind` and the recovery after it
+/// need them from the last common checkpoint onward, but either server may have recycled some.
 ///
 /// `pg_rewind` deletes the segments that the source lacks. They are kept open meanwhile, which needs no disk space
 /// and, unlike a hard link, no second directory on the same file system.

@@ -1,0 +1,91 @@
+package io.pgbaton.agent.rejoin;
+
+import io.pgbaton.agent.action.ClusterContext;
+import io.pgbaton.agent.action.ReplicationSettings;
+import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.ReinitRules;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.report.Role;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs `pgbaton node reinit`. The request is attempted once. If the copy fails or an election opens, the server
+/// starts again with its old data.
+record Reinitialization(
+        ServerContext server,
+        ClusterContext cluster,
+        DataDirectoryRebuild rebuild,
+        RejoinAttempts attempts,
+        RejoinReport report) {
+    private static final Logger LOG = LoggerFactory.getLogger(Reinitialization.class);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+
+    void run(Decision.Clone command) {
+        try {
+            Postgres.Outcome outcome = replaceData(command);
+            if (outcome.done()) {
+                report.cloned("Reinitialized from " + view().nameOf(command.upstream()) + ": " + outcome.message());
+            } else {
+                reportFailure(objection(command).orElse(outcome.message()));
+            }
+        } catch (SQLException | IOException e) {
+            reportFailure(ServerContext.oneLine(e));
+        }
+    }
+
+    private Postgres.Outcome replaceData(Decision.Clone command) throws SQLException, IOException {
+        ReplicationSettings settings = new ReplicationSettings(server.config(), this::view);
+        Conninfo source = settings.conninfoOf(view(), command.upstream());
+        Optional<String> obstacle = objection(command)
+                .or(() -> new CloneCheck(server, cluster, attempts).mismatch(settings.forStreaming(source)))
+                .or(() -> new CheckpointWait(server).primaryInRecovery(source, view().nameOf(command.upstream())));
+        obstacle = obstacle.isPresent() ? obstacle : rebuild.obstacle(source);
+        if (obstacle.isPresent()) {
+            return Postgres.Outcome.failed(obstacle.get());
+        }
+        // A shutdown checkpoint would be wasted, and a stuck server would not complete it.
+        Postgres.Outcome stopped = stop();
+        return stopped.done()
+                ? rebuild.replace(
+                        source,
+                        Objects.requireNonNull(command.options()),
+                        () -> objection(command).isPresent())
+                : stopped;
+    }
+
+    private Postgres.Outcome stop() {
+        // The kill must not be reported as a crash.
+        server.observer().rebuilding(true);
+        return server.postgres().kill(KILL_TIMEOUT);
+    }
+
+    private Optional<String> objection(Decision.Clone command) {
+        boolean writable = server.observer().last().runsAs(Role.PRIMARY);
+        return ReinitRules.objection(cluster.decisions().log(), command)
+                .or(() -> Optional.of("this server accepts writes").filter(_ -> writable));
+    }
+
+    void reportFailure(String reason) {
+        server.observer().rebuilding(false);
+        String message = "Failed to reinitialize this node: " + reason
+                + (server.state().isRebuildIncomplete()
+                        ? ""
+                        : ". Its data is unchanged; run `pgbaton node reinit` to try again");
+        LOG.error("{}", message);
+        cluster.events().emit(EventKind.STANDBY_CLONE, Events.Content.failed(message));
+    }
+
+    private ClusterView view() {
+        return cluster.decisions().log().view();
+    }
+}
