@@ -94,8 +94,8 @@ public final class Promotion {
             this.promotionSession = promotionSession;
             this.end = end;
             this.walEnd = end.furthest();
-            this.progress =
-                    PromotionStep.Progress.NONE.withObservation(isPrimary(promotionSession.initialStatus()), false);
+            this.progress = PromotionStep.Progress.NONE.withObservation(
+                    promotionSession.initialStatus().role() == Role.PRIMARY, false);
         }
 
         MoveResult run() throws SQLException, IOException {
@@ -225,7 +225,8 @@ public final class Promotion {
             // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
-                progress = progress.withObservation(isPrimary(promotionSession.poll()), promotionSession.isStalled());
+                progress = progress.withObservation(
+                        promotionSession.poll().role() == Role.PRIMARY, promotionSession.isStalled());
             } else {
                 progress = progress.withObservation(
                         progress.writable(), cluster.leases().now() > claimDeadline);
@@ -261,10 +262,6 @@ public final class Promotion {
             LOG.info("This node is the primary in term {} (server state: {})", command.term(), observation.state());
             return MoveResult.DONE;
         }
-    }
-
-    private static boolean isPrimary(ServerStatus status) {
-        return status.role() == Role.PRIMARY;
     }
 
     /// Kills the server, because an incomplete promotion could otherwise still complete unnoticed (rule F9).
