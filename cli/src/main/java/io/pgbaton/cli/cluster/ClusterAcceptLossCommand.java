@@ -39,7 +39,7 @@ public final class ClusterAcceptLossCommand implements Verb {
     @Option(
             names = "--to-node-id",
             paramLabel = "N",
-            description = "Node to promote (default: the best reachable candidate)")
+            description = "Promote this node or none (default: the reachable standby with the most WAL)")
     private @Nullable Integer toNodeId;
 
     @Option(
@@ -64,7 +64,7 @@ public final class ClusterAcceptLossCommand implements Verb {
                 new Request.AcceptLoss(
                         toNodeId == null ? null : Session.parseNode("--to-node-id", toNodeId),
                         unreachableStopped ? Boolean.TRUE : null),
-                Duration.ofSeconds(15));
+                Duration.ofSeconds(90));
         return new NodeRequest(
                         request,
                         ExitCode.BAD_CONFIG,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "promote",
         description = {
             "Promotes a standby after the primary has failed. Use it when automatic failover is paused, set to manual, or waiting for an acknowledgement. The other standbys follow the new primary, and the old primary rejoins as a standby. The command is refused while the primary is healthy: use pgbaton standby switchover instead.",
-            "The default node is the one in this host's agent.conf. If another standby has more WAL, that standby is promoted instead and the output reports it."
+            "The default node is the one in this host's agent.conf. If another standby has more WAL, the command fails and no node is promoted."
         },
         footer = {
             "",

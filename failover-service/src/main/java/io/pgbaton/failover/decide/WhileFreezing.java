@@ -9,6 +9,7 @@ import io.pgbaton.failover.decide.election.ElectionChoice;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.election.ElectionEvents;
 import io.pgbaton.failover.decide.election.ExplanationBuilder;
+import io.pgbaton.failover.decide.election.RecoveryWait;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseExtension;
@@ -23,7 +24,7 @@ import java.time.Duration;
 /// primary (rule F10) or keeps waiting.
 public final class WhileFreezing {
 
-    /// How long to wait for the standby that an operator requested before another may be chosen.
+    /// How long to wait for the standby that an operator requested before the old primary may resume.
     private static final Duration REQUESTED_NODE_TIMEOUT = Duration.ofSeconds(2);
 
     /// How long to wait for the first response before operators are alerted. It allows for one repeated freeze.
@@ -36,6 +37,7 @@ public final class WhileFreezing {
     private final LeaseEndProof leaseEnd;
     private final FreezeAnswers answers;
     private final ElectionEvents events;
+    private final RecoveryWait recovery;
 
     public WhileFreezing(Situation situation, Phase.Freezing freezing, DecisionBuilder draft) {
         this.situation = situation;
@@ -44,6 +46,7 @@ public final class WhileFreezing {
         this.lease = situation.lease();
         this.leaseEnd = LeaseEndProof.of(situation, freezing);
         this.answers = FreezeAnswers.count(situation, freezing.next()).admitted(situation, leaseEnd);
+        this.recovery = new RecoveryWait(situation, freezing, answers);
         this.events = new ElectionEvents(situation, freezing, answers, draft);
     }
 
@@ -68,6 +71,7 @@ public final class WhileFreezing {
         SilenceProof.prove(situation, draft, lease);
         events.emitStartOnce(lease, mayChoose() && leaseEnd.extendedBy().isEmpty());
         markFirstPromise();
+        recovery.track(draft);
         new LeaseExtension(situation).startGracePeriod(draft);
         if (!mayChoose()) {
             keepWaiting();
@@ -75,7 +79,10 @@ public final class WhileFreezing {
             events.reportLeaseExtensionOnce(leaseEnd.extendedBy().get());
             ElectionCommands.resendFreeze(situation, draft, freezing);
         } else {
-            new ElectionChoice(situation, freezing, answers, draft).choose(leaseEnd);
+            new ElectionChoice(situation, freezing, answers, leaseEnd, draft).choose();
+        }
+        if (!draft.hasChange() && (freezing.released() || lease.hasEnded())) {
+            events.reportRecoveryOnce(recovery.nodes());
         }
         Membership.replaceAgents(situation, draft);
     }
@@ -102,7 +109,7 @@ public final class WhileFreezing {
         if (!freezing.released() && !lease.hasEnded() && !LeaseEndProof.hasCandidateSteppedDown(situation, freezing)) {
             return false;
         }
-        return answers.isComplete() || (!answers.isEmpty() && hasWaitedForOthers());
+        return !recovery.delaysChoice() && (answers.isComplete() || (!answers.isEmpty() && hasWaitedForOthers()));
     }
 
     /// The first promise may come long after the election opened, because Kafka was slow or the standbys were still
@@ -169,6 +176,7 @@ public final class WhileFreezing {
         if (!answers.alive().isEmpty()) {
             events.emitUnreachableOnce();
         } else if (answers.isEmpty()
+                && recovery.nodes().isEmpty()
                 && situation.phaseLasted(situation.rules().timeouts().election())
                 && (answers.missing().isEmpty() || situation.phaseLasted(FIRST_RESPONSE_TIMEOUT))) {
             events.refuseOnce(Reason.NO_CANDIDATE, events.describeMissingPromises());

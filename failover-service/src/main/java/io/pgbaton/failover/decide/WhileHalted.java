@@ -10,6 +10,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.candidate.CommitProof;
 import io.pgbaton.failover.decide.election.ElectionCommands;
+import io.pgbaton.failover.decide.election.RecoveryWait;
 import io.pgbaton.failover.decide.membership.AgentReplacement;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
@@ -50,6 +51,7 @@ public final class WhileHalted {
                 quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
         boolean electable = recoverable
                 && (isPrimaryBack(released)
+                        || isMissingNodeStarting()
                         || AgentReplacement.isPrimaryReplaced(situation)
                         || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
         if (paused || !electable) {
@@ -64,6 +66,15 @@ public final class WhileHalted {
                 draft,
                 new Phase.Freezing(situation.nextTerm(), cause, released, null),
                 "A missing node is back; opening a new election");
+    }
+
+    /// The election waits for such a node and reports that, whereas a halt advises accepting the loss (rule F4b).
+    private boolean isMissingNodeStarting() {
+        return situation.view().members().stream()
+                .filter(member -> RecoveryWait.mayHaveCommits(situation, member))
+                .map(ClusterView.Member::node)
+                .anyMatch(node ->
+                        situation.isProgressing(node) && situation.of(node).is(NodeCondition.BUSY));
     }
 
     /// Whether enough synchronous standbys are up for their promises to cover every commit (rule F5).

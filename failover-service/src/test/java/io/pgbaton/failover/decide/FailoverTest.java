@@ -229,7 +229,7 @@ class FailoverTest {
         world.run(LATER);
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
 
-        world.submit(new Request.Switchover(new NodeId(3)));
+        world.submit(new Request.AcceptLoss(new NodeId(3)));
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(10)))
                 .isTrue();
     }

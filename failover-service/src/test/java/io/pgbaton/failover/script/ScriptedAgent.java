@@ -24,7 +24,9 @@ import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,10 @@ public final class ScriptedAgent {
     public SystemId system = SYSTEM;
     public long lsn = 0x3000000;
     public long timeline = 1;
+    public long lagBytes;
+    public long lagMillis;
+    /// While this is set, the node sends no response to an election.
+    public @Nullable WorkProgress progress;
 
     /// The rejection message of its `failover_validation_command`, if any.
     public @Nullable String validationError;
@@ -192,7 +198,8 @@ public final class ScriptedAgent {
             replication = new Heartbeat.Replication(null, null, null, null, attached);
         } else if (state == ServerState.RUNNING) {
             wal = new Heartbeat.Wal(new Timeline(timeline), null, new Lsn(lsn), new Lsn(lsn), new Lsn(lsn));
-            replication = new Heartbeat.Replication(upstream, upstream == null ? null : "streaming", 0L, 0L, List.of());
+            replication = new Heartbeat.Replication(
+                    upstream, upstream == null ? null : "streaming", lagBytes, lagMillis, List.of());
         }
         boolean answers = state == ServerState.RUNNING;
         return new Heartbeat(
@@ -207,7 +214,20 @@ public final class ScriptedAgent {
                         wal == null ? null : wal.with(unarchived),
                         replication,
                         null,
-                        unansweredMillis()));
+                        unansweredMillis(),
+                        progress));
+    }
+
+    /// Starts the server, whose replay last advanced `idle` ago.
+    public void recover(Duration idle) {
+        state = ServerState.STARTING;
+        upstream = null;
+        progress = new WorkProgress(WorkProgress.Activity.REPLAY.key(), 1, 2, 1, idle.toMillis());
+    }
+
+    public void finishRecovery() {
+        progress = null;
+        startAsStandby();
     }
 
     /// Makes the server stop responding. It is not declared hung yet.
@@ -427,6 +447,9 @@ public final class ScriptedAgent {
         asked = null;
         promised = freeze.term();
         upstream = null;
+        if (progress != null) {
+            return Optional.empty();
+        }
         FreezeAnswer.Position end = new FreezeAnswer.Position(new Timeline(timeline), new Lsn(lsn), new Lsn(lsn));
         FreezeAnswer answer = validationError == null
                 ? FreezeAnswer.promised(cluster, node, freeze.term(), end)

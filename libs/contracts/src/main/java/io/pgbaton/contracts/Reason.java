@@ -74,6 +74,7 @@ public enum Reason {
     RESTORE_COMPLETE("the server is paused at its recovery target until an operator registers it as the primary"),
     CLUSTER_REMOVED("an operator removed the cluster"),
     OPERATION_ADVANCED("an operation, such as a rolling restart, made progress"),
+    REQUESTED_NODE_FAILED("the node that an operator selected could not be promoted"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -7,10 +7,12 @@ import io.pgbaton.contracts.report.NodeProfile;
 
 /// A node that promised the election's term, with its final WAL position. `refused` is true if its
 /// `failover_validation_command` rejected it, in which case it is not promoted automatically.
-public record Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position position, boolean refused) {
+/// `reserve` is true if only an administrator's request makes it a candidate (rule P6).
+public record Candidate(
+        NodeId node, NodeProfile profile, FreezeAnswer.Position position, boolean refused, boolean reserve) {
 
     public Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position position) {
-        this(node, profile, position, false);
+        this(node, profile, position, false, false);
     }
 
     public Lsn furthest() {
@@ -19,5 +21,15 @@ public record Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position 
 
     public String name() {
         return profile.name();
+    }
+
+    public boolean isOnNewerTimelineThan(Candidate other) {
+        return position.timeline().compareTo(other.position.timeline()) > 0;
+    }
+
+    /// Whether this node has a newer timeline than `other`, or over `margin` bytes more WAL on the same one.
+    public boolean isAheadOf(Candidate other, long margin) {
+        return isOnNewerTimelineThan(other)
+                || (!other.isOnNewerTimelineThan(this) && furthest().bytesAheadOf(other.furthest()) > margin);
     }
 }

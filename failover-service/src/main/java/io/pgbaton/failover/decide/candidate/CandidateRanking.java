@@ -49,6 +49,7 @@ public record CandidateRanking(
         return Comparator.comparing(
                         (Candidate candidate) -> candidate.position().timeline(), Comparator.reverseOrder())
                 .thenComparing(Candidate::furthest, Comparator.reverseOrder())
+                .thenComparing(Candidate::reserve)
                 .thenComparing(ReplayBacklog::of)
                 .thenComparing(candidate -> candidate.profile().election().priority(), Comparator.reverseOrder())
                 .thenComparing(candidate -> !isAtLocation(candidate))
@@ -81,7 +82,7 @@ public record CandidateRanking(
         if (exclusion != null) {
             return Optional.of(exclusion);
         }
-        if (candidate.profile().election().priority() == 0) {
+        if (isAutomatic() && candidate.profile().election().priority() == 0) {
             return Optional.of(Disqualification.PRIORITY_ZERO);
         }
         if (isAutomatic() && !candidate.profile().election().automatic()) {
@@ -185,6 +186,9 @@ public record CandidateRanking(
         if (initiator instanceof ElectionInitiator.ByOperator(NodeId to)
                 && winner.node().equals(to)) {
             return "was not the requested node";
+        }
+        if (candidate.reserve() && !winner.reserve()) {
+            return "is not electable and has no additional WAL";
         }
         if (ReplayBacklog.of(candidate).compareTo(ReplayBacklog.of(winner)) > 0) {
             return "would take longer to promote" + ReplayBacklog.describe(candidate);

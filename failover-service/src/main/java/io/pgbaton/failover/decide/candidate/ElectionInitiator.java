@@ -1,5 +1,7 @@
 package io.pgbaton.failover.decide.candidate;
 
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -10,4 +12,9 @@ public sealed interface ElectionInitiator {
 
     /// `to` is the requested node, or null for the best candidate.
     record ByOperator(@Nullable NodeId to) implements ElectionInitiator {}
+
+    /// Whether an administrator has requested this election to replace a lost primary.
+    static boolean isEmergency(Phase.Freezing freezing) {
+        return freezing.cause() == Reason.CHOSEN_BY_OPERATOR || freezing.cause() == Reason.LOSS_ACCEPTED;
+    }
 }

@@ -42,7 +42,8 @@ public record FreezeAnswers(
                         member.node(),
                         member.profile(),
                         position,
-                        answer.map(FreezeAnswer::refused).isPresent()));
+                        answer.map(FreezeAnswer::refused).isPresent(),
+                        isAnyLossAccepted(situation) && isReserve(situation, member)));
         if (situation.view().isPrimary(member.node()) || !mayBeCandidate(situation, member, next)) {
             candidate
                     .filter(_ -> situation.view().isPrimary(member.node()) || wasPrimary(situation, node))
@@ -52,20 +53,53 @@ public record FreezeAnswers(
         } else if (answer.isPresent() && situation.isReporting(member.node())) {
             // an "alive" response is ignored once its agent has gone silent
             alive.add(member.node());
-        } else if (member.electable() || (isAnyLossAccepted(situation) && situation.isReporting(member.node()))) {
+        } else if (member.electable()
+                || ((isAnyLossAccepted(situation) || isRequested(situation, member.node()))
+                        && situation.isReporting(member.node()))) {
             missing.add(member.node());
         }
     }
 
-    /// Standbys that were detached before the primary was lost lack its later commits. They are candidates only if
-    /// an operator accepted the loss and no voter has promised.
+    /// A standby that is not a voter can be chosen only at an administrator's request (rule P6). If its history may
+    /// differ from the primary's, it must be named in `accept-loss`, unless no voter has promised.
     private static boolean mayBeCandidate(Situation situation, ClusterView.Member member, Term next) {
-        return situation.mayVote(member)
-                || (isAnyLossAccepted(situation)
-                        && !situation.orders().resting().contains(member.node())
-                        && !situation.orders().unregistered().contains(member.node())
-                        && !wasPrimary(situation, situation.of(member.node()))
-                        && !hasVoterPromised(situation, next));
+        NodeId node = member.node();
+        if (situation.mayVote(member)) {
+            return true;
+        }
+        if (situation.isWithdrawn(node) || wasPrimary(situation, situation.of(node))) {
+            return false;
+        }
+        return isAnyLossAccepted(situation)
+                ? isRequested(situation, node) || sharesHistory(situation, node) || !hasVoterPromised(situation, next)
+                : isRequested(situation, node) && sharesHistory(situation, node);
+    }
+
+    /// Whether the node has followed the last primary, so that its position is comparable with those of the voters.
+    public static boolean sharesHistory(Situation situation, NodeId node) {
+        return situation
+                        .of(node)
+                        .heartbeat()
+                        .filter(situation::hasFollowedLastPrimary)
+                        .isPresent()
+                && situation
+                        .evidence()
+                        .lastWal(node)
+                        .filter(wal -> situation.isUnconfirmed(wal.timeline()))
+                        .isEmpty();
+    }
+
+    private static boolean isRequested(Situation situation, NodeId node) {
+        return situation.view().phase() instanceof Phase.Freezing freezing
+                && ElectionInitiator.isEmergency(freezing)
+                && freezing.switchover() != null
+                && node.equals(freezing.switchover().to());
+    }
+
+    private static boolean isReserve(Situation situation, ClusterView.Member member) {
+        return !situation.mayVote(member)
+                || situation.view().isEvacuated(member.node())
+                || situation.view().isAtStandbySite(member.node());
     }
 
     private static boolean hasVoterPromised(Situation situation, Term next) {
@@ -102,7 +136,7 @@ public record FreezeAnswers(
                 .isPresent();
     }
 
-    private static boolean isOfThisSystem(Situation situation, NodeId node) {
+    public static boolean isOfThisSystem(Situation situation, NodeId node) {
         SystemId expected = situation.view().reign().systemId();
         Optional<SystemId> reported = situation.of(node).systemId();
         return expected == null || reported.isEmpty() || reported.get().equals(expected);

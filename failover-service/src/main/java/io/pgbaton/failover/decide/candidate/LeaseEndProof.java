@@ -34,9 +34,11 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
         if (extension.mayRunStandalone()) {
             return new LeaseEndProof(situation, false, Optional.of(Reason.PRIMARY_MAY_BE_RUNNING));
         }
+        // a request may need a node that grants nothing, so another node's promise must end the peer route (rule P6)
+        boolean requested = freezing.switchover() != null || freezing.cause() == Reason.REQUESTED_NODE_FAILED;
         return new LeaseEndProof(
                 situation,
-                situation.state().leaseHistory().isKafkaOnly(),
+                situation.state().leaseHistory().isKafkaOnly() || (requested && extension.haveFullRenewalsEnded()),
                 extension.mayHoldMajority() ? Optional.of(Reason.GRACE_PERIOD) : Optional.empty());
     }
 

@@ -30,8 +30,8 @@ record CandidateExclusions(Situation situation, Phase.Freezing freezing, boolean
         return refused;
     }
 
-    /// Returns the standbys that are evacuated or at the standby site (rules P4, P5). They can still be voters, for
-    /// example in strict synchronous mode.
+    /// Returns the standbys that have priority 0, are evacuated or are at the standby site (rules P4, P5). They can
+    /// still be voters, for example in strict synchronous mode.
     Map<NodeId, Disqualification> byOrders(List<Candidate> standbys) {
         Map<NodeId, Disqualification> excluded = new HashMap<>();
         if (!automatic && freezing.cause() != Reason.SWITCHOVER_REQUESTED) {
@@ -53,6 +53,9 @@ record CandidateExclusions(Situation situation, Phase.Freezing freezing, boolean
                         excluded.put(node, Disqualification.STANDBY_SITE);
                     }
                 });
+        standbys.stream()
+                .filter(standby -> standby.profile().election().priority() == 0)
+                .forEach(standby -> excluded.put(standby.node(), Disqualification.PRIORITY_ZERO));
         return excluded;
     }
 }

@@ -5,12 +5,8 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.decide.candidate.Candidate;
-import io.pgbaton.failover.decide.candidate.CandidateRanking;
 import io.pgbaton.failover.decide.candidate.CommitProof;
-import io.pgbaton.failover.decide.candidate.Disqualification;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.candidate.RankingResult;
@@ -22,7 +18,6 @@ import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,27 +34,38 @@ public final class ElectionChoice {
     private final FreezeAnswers answers;
     private final DecisionBuilder draft;
     private final CommitProof proof;
-    private final LagReference lag;
+    private final ElectionRanking rankings;
     private final OldPrimaryPreference old;
 
-    public ElectionChoice(Situation situation, Phase.Freezing freezing, FreezeAnswers answers, DecisionBuilder draft) {
+    public ElectionChoice(
+            Situation situation,
+            Phase.Freezing freezing,
+            FreezeAnswers answers,
+            LeaseEndProof leaseEnd,
+            DecisionBuilder draft) {
         this.situation = situation;
         this.freezing = freezing;
         this.answers = answers;
         this.draft = draft;
-        this.proof = CommitProof.in(situation, freezing, answers);
-        this.lag = new LagReference(situation, freezing);
+        this.rankings = new ElectionRanking(situation, freezing, answers, leaseEnd);
+        this.proof = rankings.proof();
         this.old = new OldPrimaryPreference(situation, freezing, answers);
     }
 
-    public void choose(LeaseEndProof leaseEnd) {
-        if (freezing.cause() == Reason.FAILED_OVER_LATELY || old.isRestarting()) {
+    public void choose() {
+        if (freezing.cause() == Reason.FAILED_OVER_LATELY) {
             resumeOldPrimary();
-            return;
+        } else if (RequestedChoice.applies(situation, freezing)) {
+            new RequestedChoice(rankings, draft).choose();
+        } else {
+            chooseBest();
         }
-        RankingResult ranking = ranking(leaseEnd).rank(answers.promised());
+    }
+
+    private void chooseBest() {
+        RankingResult ranking = rankings.ofStandbys(answers.promised());
         Optional<Candidate> chosen = ranking.chosen();
-        boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
+        boolean automatic = rankings.isAutomatic();
         boolean alone = old.isAlone(automatic);
         boolean oldFirst = alone || old.applies(automatic);
         if (oldFirst && old.isExpectedBack(alone)) {
@@ -68,7 +74,7 @@ public final class ElectionChoice {
         }
         if (oldFirst) {
             List<Candidate> former = oldPrimaries(alone);
-            RankingResult together = rankingWithFormers(leaseEnd, former);
+            RankingResult together = rankings.withFormers(former);
             if (together.chosen().filter(former::contains).isPresent()) {
                 if (alone) {
                     draft.mark(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
@@ -88,35 +94,34 @@ public final class ElectionChoice {
             draft.explain(explanationBuilder().chosen(chosen.get(), ranking.reason(), ranking.evaluated()));
             return;
         }
-        if (!formerPrimaries().isEmpty()) {
+        if (!rankings.formerPrimaries().isEmpty()) {
             chooseFormer(ranking);
             return;
         }
         handleNoCandidate(ranking);
     }
 
-    /// The flapping limit (rule F11) and a restart in place keep the role where it is.
+    /// The flapping limit (rule F11) keeps the role where it is.
     private void resumeOldPrimary() {
-        List<Candidate> last = formerPrimaries().stream()
+        List<Candidate> last = rankings.formerPrimaries().stream()
                 .filter(former -> situation.view().isPrimary(former.node()))
                 .toList();
-        RankingResult ranking = rankingByPosition(Map.of()).rank(last);
+        RankingResult ranking = rankings.byPosition(last, Map.of());
         if (ranking.chosen().isPresent()) {
-            promoteFormer(ranking, old.isRestart() ? Reason.CHOSEN_BY_OPERATOR : Reason.OLD_PRIMARY_AGAIN);
+            promoteFormer(ranking, Reason.OLD_PRIMARY_AGAIN);
             return;
-        }
-        if (old.isRestart()
-                && situation.phaseLasted(situation.rules().timeouts().promotion())) {
-            new ElectionEvents(situation, freezing, answers, draft)
-                    .refuseOnce(Reason.PAUSED, situation.primaryName() + " has not started after its restart");
         }
         ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 
     /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
     private void chooseFormer(RankingResult standbys) {
-        RankingResult among =
-                rankingByPosition(exclusions().refused(formerPrimaries())).rank(formerPrimaries());
+        RankingResult among = rankings.ofFormers();
+        if (among.reason() == Reason.LAG_ABOVE_LIMIT) {
+            // a halt would end at once, because the view's primary is running
+            keepWaiting(among);
+            return;
+        }
         if (among.chosen().isEmpty()) {
             handleNoCandidate(standbys);
             return;
@@ -138,45 +143,19 @@ public final class ElectionChoice {
     /// that it opened.
     private List<Candidate> oldPrimaries(boolean alone) {
         boolean failed = freezing.cause() == Reason.PROMOTION_TIMED_OUT && !alone;
-        return formerPrimaries().stream()
+        return rankings.formerPrimaries().stream()
                 .filter(former -> !failed || !situation.view().isPrimary(former.node()))
                 .toList();
-    }
-
-    /// Ranks standbys and former primaries together, by WAL position.
-    private RankingResult rankingWithFormers(LeaseEndProof leaseEnd, List<Candidate> former) {
-        List<Candidate> all = new ArrayList<>(former);
-        all.addAll(answers.promised());
-        Map<NodeId, Disqualification> excluded = new HashMap<>(exclusions().refused(formerPrimaries()));
-        excluded.putAll(excluded(leaseEnd));
-        return rankingByPosition(excluded).rank(all);
-    }
-
-    /// Ignores the lag limit and `failover = manual`.
-    private CandidateRanking rankingByPosition(Map<NodeId, Disqualification> excluded) {
-        return new CandidateRanking(
-                Long.MAX_VALUE, Optional.empty(), location(), new ElectionInitiator.ByOperator(null), excluded);
-    }
-
-    /// Omits a former primary that lacks WAL which a standby streamed from it: its host was restored from a backup.
-    private List<Candidate> formerPrimaries() {
-        boolean automatic = initiator() instanceof ElectionInitiator.Automatic;
-        return proof.eligibleFormerPrimaries(situation, answers.formerPrimaries()).stream()
-                .filter(former ->
-                        !automatic || answers.promised().stream().noneMatch(standby -> isTooFarAhead(standby, former)))
-                .toList();
-    }
-
-    private boolean isTooFarAhead(Candidate standby, Candidate former) {
-        return standby.position().timeline().equals(former.position().timeline())
-                && standby.furthest().bytesAheadOf(former.furthest())
-                        > situation.rules().maximumLag();
     }
 
     private void handleNoCandidate(RankingResult ranking) {
         // a node whose agent was replaced may have the missing WAL (rule D2)
         Membership.replaceAgents(situation, draft);
         if (draft.hasChange()) {
+            return;
+        }
+        if (!new RecoveryWait(situation, freezing, answers).nodes().isEmpty()) {
+            ElectionCommands.resendFreeze(situation, draft, freezing);
             return;
         }
         if (proof.isMissing()) {
@@ -188,7 +167,7 @@ public final class ElectionChoice {
                 && !mayFormerReturn()
                 && answers.alive().isEmpty()) {
             String advice = "start " + situation.primaryName()
-                    + " again, or accept the data loss by running `pgbaton standby switchover` to one of these standbys: "
+                    + " again, or accept the data loss by running `pgbaton cluster accept-loss`: "
                     + ranking.summary();
             halt(ranking, advice);
             return;
@@ -247,45 +226,5 @@ public final class ElectionChoice {
 
     private ExplanationBuilder explanationBuilder() {
         return new ExplanationBuilder(situation, freezing, answers);
-    }
-
-    private CandidateRanking ranking(LeaseEndProof leaseEnd) {
-        return new CandidateRanking(
-                situation.rules().maximumLag(), lag.end(), location(), initiator(), excluded(leaseEnd));
-    }
-
-    private Map<NodeId, Disqualification> excluded(LeaseEndProof leaseEnd) {
-        Map<NodeId, Disqualification> excluded = new HashMap<>();
-        if (initiator() instanceof ElectionInitiator.Automatic && lag.isUnknown()) {
-            answers.promised().forEach(standby -> excluded.put(standby.node(), Disqualification.LAG_UNKNOWN));
-        }
-        excluded.putAll(exclusions().refused(answers.promised()));
-        excluded.putAll(exclusions().byOrders(answers.promised()));
-        excluded.putAll(proof.excluded());
-        excluded.putAll(leaseEnd.excluded(answers.promised()));
-        return excluded;
-    }
-
-    /// An operator who restarts the primary has requested no standby, so the limits of a failover apply.
-    private ElectionInitiator initiator() {
-        boolean operator = (freezing.cause() == Reason.SWITCHOVER_REQUESTED && !old.isRestart())
-                || freezing.cause() == Reason.CHOSEN_BY_OPERATOR
-                || freezing.cause() == Reason.LOSS_ACCEPTED;
-        Phase.Switchover switchover = freezing.switchover();
-        return operator && switchover != null
-                ? new ElectionInitiator.ByOperator(switchover.to())
-                : new ElectionInitiator.Automatic();
-    }
-
-    private CandidateExclusions exclusions() {
-        return new CandidateExclusions(situation, freezing, initiator() instanceof ElectionInitiator.Automatic);
-    }
-
-    private String location() {
-        return situation
-                .view()
-                .member(situation.primary())
-                .map(member -> member.profile().election().location())
-                .orElse("");
     }
 }

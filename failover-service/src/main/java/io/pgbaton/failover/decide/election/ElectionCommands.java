@@ -77,7 +77,10 @@ public final class ElectionCommands {
         NodeId chosen = choice.candidate().node();
         FreezeAnswers answers = FreezeAnswers.count(situation, freezing.next());
         List<ClusterView.Member> members = situation.view().members().stream()
-                .map(member -> frozen(member, member.node().equals(chosen) || answers.isStandby(member.node())))
+                .map(member -> frozen(
+                        member,
+                        member.node().equals(chosen)
+                                || (answers.isStandby(member.node()) && situation.mayVote(member))))
                 .toList();
         ClusterView.Reign old = situation.view().reign();
         ClusterView.Reign reign = new ClusterView.Reign(
@@ -140,7 +143,7 @@ public final class ElectionCommands {
                                 .map(end -> new ArchiveBacklog(end, null))));
     }
 
-    /// No node has an upstream while there is no primary. A standby that promised this term is bound to it and
+    /// No node has an upstream while there is no primary. A voter that promised this term is bound to it and
     /// stays electable (rule M2). A former primary that was not chosen may have more WAL than the chosen node, so
     /// it must rejoin first.
     private static ClusterView.Member frozen(ClusterView.Member member, boolean bound) {

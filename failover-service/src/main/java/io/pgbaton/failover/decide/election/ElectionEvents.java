@@ -65,6 +65,12 @@ public final class ElectionEvents {
                 .map(ClusterView.Member::node)
                 .filter(node -> !situation.view().isPrimary(node))
                 .toList();
+        if (!notElectable.isEmpty()
+                && situation.isReporting(situation.primary())
+                && situation.lease() instanceof LeaseStatus.Released) {
+            return "no standby was electable when " + situation.primaryName()
+                    + " failed; it resumes when its server has started";
+        }
         return notElectable.isEmpty()
                 ? "there is no standby"
                 : "no standby was electable when " + situation.primaryName()
@@ -116,6 +122,16 @@ public final class ElectionEvents {
                                 + " --unreachable-stopped`");
     }
 
+    public void reportRecoveryOnce(List<NodeId> recovering) {
+        if (!recovering.isEmpty() && situation.phaseLasted(situation.rules().lease())) {
+            String why = "the election continues automatically when these nodes have read their WAL: "
+                    + names(recovering) + "; `pgbaton cluster show` shows the progress";
+            emitOnce(
+                    Milestone.Kind.RECOVERY_REPORTED,
+                    new RankingResult(Optional.empty(), Reason.IN_CRASH_RECOVERY, why, List.of()));
+        }
+    }
+
     private String acceptLoss() {
         return "pgbaton cluster accept-loss --cluster " + situation.view().cluster();
     }
@@ -125,8 +141,12 @@ public final class ElectionEvents {
     }
 
     public void refuseOnce(RankingResult ranking) {
+        emitOnce(Milestone.Kind.REFUSAL_REPORTED, ranking);
+    }
+
+    private void emitOnce(Milestone.Kind kind, RankingResult ranking) {
         Reason reason = ranking.reason();
-        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        Milestone emitted = Milestone.of(kind);
         if (situation.isMarked(emitted)) {
             return;
         }

@@ -10,10 +10,11 @@ import java.util.stream.Stream;
 /// The WAL position against which an election measures the lag of its candidates (rule F5b).
 record LagReference(Situation situation, Phase.Freezing freezing) {
 
-    /// After a failed promotion this is still the position of the last writable primary, unless an operator
+    /// After a failed promotion this is still the position of the last writable primary, unless an administrator
     /// overrode it.
     Optional<Lsn> end() {
-        NodeId lastWriter = freezing.switchover() == null ? situation.lastWriter() : null;
+        NodeId lastWriter =
+                freezing.switchover() != null && freezing.switchover().inEmergency() ? null : situation.lastWriter();
         return Stream.concat(Stream.of(situation.primary()), Stream.ofNullable(lastWriter))
                 .flatMap(node -> situation.knownEnd(node).stream())
                 .reduce(Lsn::furthest);

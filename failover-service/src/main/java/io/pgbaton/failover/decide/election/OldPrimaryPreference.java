@@ -40,30 +40,12 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 && situation.synchronousSets().isEmpty();
     }
 
-    /// Whether an operator restarts the primary in place.
-    boolean isRestart() {
-        Phase.Switchover switchover = freezing.switchover();
-        return freezing.cause() == Reason.SWITCHOVER_REQUESTED
-                && switchover != null
-                && situation.primary().equals(switchover.to());
-    }
-
-    /// Whether only the restarted primary may be chosen: until the promotion timeout, and while automatic failover
-    /// is paused.
-    boolean isRestarting() {
-        return isRestart()
-                && (situation.view().policy().paused().isPresent()
-                        || !situation.phaseLasted(situation.rules().timeouts().promotion()));
-    }
-
-    /// Whether the old primary's agent is reporting and its server is about to return. The wait is limited to the
-    /// promotion timeout.
+    /// Whether the old primary's agent is reporting and its server is about to return.
     boolean isExpectedBack(boolean alone) {
         if (alone) {
             return !answers.hasPromised(situation.primary());
         }
         return freezing.cause() == Reason.PROMOTION_TIMED_OUT
-                && !situation.phaseLasted(situation.rules().timeouts().promotion())
                 && situation.view().members().stream()
                         .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                         .map(ClusterView.Member::node)
@@ -77,9 +59,13 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
         return automatic
                 && !answers.promised().isEmpty()
                 && situation.synchronousSets().isEmpty()
-                && situation.isDue(Milestone.of(Milestone.Kind.ALONE_CHOSEN), MIN_REPEAT_INTERVAL)
+                && mayChooseAloneAgain()
                 && !situation.of(last).isDuplicate(situation.moment())
                 && (isBack(last) || mayComeBack(last));
+    }
+
+    boolean mayChooseAloneAgain() {
+        return situation.isDue(Milestone.of(Milestone.Kind.ALONE_CHOSEN), MIN_REPEAT_INTERVAL);
     }
 
     /// Whether its agent is reporting, so that its server is about to return.
@@ -87,8 +73,7 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
         return (freezing.released() || situation.lease() instanceof LeaseStatus.Released)
                 && situation.isReporting(last)
                 && (isOnNewestTimeline(last) || mayHaveOpenedTimeline(last))
-                && (answers.hasPromised(last)
-                        || !situation.phaseLasted(situation.rules().timeouts().promotion()));
+                && (answers.hasPromised(last) || hasTimeLeft(last));
     }
 
     /// Whether the primary, silent for one lease, gets one more lease to return. If only its agent was killed, the
@@ -123,7 +108,7 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
 
     /// Whether the node claimed its term and may have accepted writes that were never reported before it failed.
     /// Only its response to the freeze shows how far it got.
-    private boolean mayHaveOpenedTimeline(NodeId last) {
+    boolean mayHaveOpenedTimeline(NodeId last) {
         return situation.view().reign().timeline() == null
                 && !answers.hasPromised(last)
                 && !situation.state().leaseHistory().neverBegan(Term.NONE);
@@ -134,6 +119,11 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
                 && situation.isReporting(node)
                 && !situation.of(node).isDuplicate(situation.moment())
                 && FreezeAnswers.wasPrimary(situation, situation.of(node))
-                && !answers.hasPromised(node);
+                && !answers.hasPromised(node)
+                && hasTimeLeft(node);
+    }
+
+    boolean hasTimeLeft(NodeId node) {
+        return new RecoveryWait(situation, freezing, answers).hasTimeLeft(node);
     }
 }

@@ -90,9 +90,6 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
 
     private String mismatchSuffix(Phase.Switchover switchover, String fallback) {
         NodeId to = switchover.to();
-        if (to != null && to.equals(promoting.former()) && promoting.cause() == Reason.SWITCHOVER_REQUESTED) {
-            return ", because " + situation.name(to) + " did not start after its restart";
-        }
         return to == null || !isNotRequestedNode(switchover)
                 ? fallback
                 : ", not " + (isSamePrimary() ? "" : "to ") + situation.name(to) + " as requested";

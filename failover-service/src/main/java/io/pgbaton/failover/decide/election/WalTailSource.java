@@ -39,13 +39,20 @@ final class WalTailSource {
                 .map(profile -> new Decision.Tail(old, profile.address().forPeers(), timeoutMillis, needed));
     }
 
-    /// With synchronous replication, every eligible candidate has all acknowledged commits.
+    /// A position from before the release may be outdated. With synchronous replication, every eligible candidate
+    /// has all acknowledged commits.
     private static boolean losesWalInSwitchover(Situation situation, Phase.Freezing freezing, Candidate chosen) {
+        boolean reported = situation
+                .of(situation.primary())
+                .heartbeat()
+                .filter(last ->
+                        last.releases(situation.view().term()) && last.server().wal() != null)
+                .isPresent();
         return freezing.cause() == Reason.SWITCHOVER_REQUESTED
                 && situation.synchronousSets().isEmpty()
                 && situation
                         .knownEnd(situation.primary())
-                        .filter(end -> end.compareTo(chosen.furthest()) > 0)
-                        .isPresent();
+                        .filter(end -> reported && end.compareTo(chosen.furthest()) <= 0)
+                        .isEmpty();
     }
 }

@@ -54,9 +54,7 @@ public record StandbySite(Situation situation) {
     }
 
     private boolean isWithdrawn(NodeId node) {
-        return situation.orders().unregistered().contains(node)
-                || situation.orders().resting().contains(node)
-                || situation.view().isEvacuated(node);
+        return situation.isWithdrawn(node) || situation.view().isEvacuated(node);
     }
 
     private boolean isSwitching() {

@@ -27,8 +27,7 @@ record TaskReadiness(Situation situation, Operation operation) {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
                 .filter(situation::isServer)
-                .filter(node -> !situation.orders().resting().contains(node)
-                        && !situation.orders().unregistered().contains(node));
+                .filter(node -> !situation.isWithdrawn(node));
     }
 
     /// Includes electable nodes, because a new owner may not have read their heartbeats yet.

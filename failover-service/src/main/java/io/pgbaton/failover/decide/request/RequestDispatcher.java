@@ -18,7 +18,6 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Accepts or refuses pending requests, one at a time. Every request gets an event as its response.
 public final class RequestDispatcher {
@@ -145,7 +144,8 @@ public final class RequestDispatcher {
             case Request.RegisterNode _, Request.UnregisterNode _, Request.FollowUpstream _ ->
                 new MembershipRequests(situation).execute(draft, request);
             case Request.ServeNode wish -> new ServerActionRequests(situation).execute(draft, request, wish);
-            case Request.PromoteStandby(NodeId to) -> choose(new Phase.Switchover(request.id(), to), CHOSEN, false);
+            case Request.PromoteStandby(NodeId to) ->
+                choose(new Phase.Switchover(request.id(), to, true), CHOSEN, false);
             case Request.CloneStandby wish -> new CloneRequests(situation).execute(draft, request, wish);
             case Request.RejoinNode(NodeId node) -> rejoin(node, request.id());
             case Request.Pause wish -> PolicyRequests.pause(situation, draft, request, wish);
@@ -167,9 +167,9 @@ public final class RequestDispatcher {
             draft.setPolicy(policy.with(policy.leaseTerms().withoutStandalone()));
         }
         choose(
-                new Phase.Switchover(request.id(), wish.to()),
+                new Phase.Switchover(request.id(), wish.to(), true),
                 LOSS_ACCEPTED,
-                wish.confirmsStopped() && new RequestCheck(situation).dependsOnExcludedStandby());
+                wish.confirmsStopped() && new PromotionCheck(situation, wish.to()).dependsOnConfirmation());
     }
 
     /// Continues an open election under its term, or else opens a new one. `stopped` counts as a release (rule P6).
@@ -193,29 +193,28 @@ public final class RequestDispatcher {
         if (wish.at() != null) {
             PlannedSwitchover.plan(situation, draft, request, wish);
         } else if (situation.view().phase() instanceof Phase.Halted) {
-            openNewElection(new Phase.Switchover(request.id(), wish.to()));
+            choose(new Phase.Switchover(request.id(), wish.to(), true), CHOSEN, false);
         } else {
             SwitchoverStart.begin(situation, draft, new Phase.Switchover(request.id(), wish.to()));
         }
     }
 
-    private void openNewElection(Phase.@Nullable Switchover switchover) {
-        Reason cause = switchover == null ? Reason.PRIMARY_RELEASED : Reason.CHOSEN_BY_OPERATOR;
+    private void openNewElection() {
         boolean released = situation.lease() instanceof LeaseStatus.Released;
         ElectionCommands.open(
                 situation,
                 draft,
                 new Phase.Freezing(
                         situation.nextTerm(),
-                        switchover == null && !released ? Reason.PRIMARY_SILENT : cause,
+                        released ? Reason.PRIMARY_RELEASED : Reason.PRIMARY_SILENT,
                         released,
-                        switchover),
+                        null),
                 "An operator opened a new election");
     }
 
     private void rejoin(NodeId node, RequestId request) {
         if (situation.view().phase() instanceof Phase.Halted) {
-            openNewElection(null);
+            openNewElection();
         } else {
             FollowCommands.rejoin(situation, draft, node, request);
         }

@@ -67,7 +67,7 @@ final class ServerActionRequests {
         }
         String fallback = situation.view().policy().paused().isPresent()
                 ? "promote no standby if it does not start, because automatic failover is paused"
-                : "fail over if it does not start within "
+                : "fail over if its startup makes no progress for "
                         + situation.rules().timeouts().promotion().toSeconds() + " s";
         return primary.is(NodeCondition.WRITABLE)
                 ? Feasibility.possible(

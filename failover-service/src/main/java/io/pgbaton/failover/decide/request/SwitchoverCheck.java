@@ -52,12 +52,13 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         };
     }
 
+    /// Only an administrator may force a switchover, and only an administrator may accept data loss.
     private Feasibility fromHalted(@Nullable NodeId to) {
-        if (to != null && !situation.isServer(to)) {
-            return refused("node " + to + " is not a server of this cluster");
-        }
-        String target = to == null ? "the best standby" : situation.name(to);
-        return new Feasibility.Possible(List.of("open a new election", "promote " + target + ", accepting data loss"));
+        PromotionCheck promotion = new PromotionCheck(situation, to);
+        return wish.byForce()
+                ? promotion.promote()
+                : refused("the cluster is halted, so a switchover could lose data; start " + situation.primaryName()
+                        + ", or have an administrator run " + promotion.acceptLossCommand());
     }
 
     private Feasibility fromSteady(@Nullable NodeId to) {
@@ -100,7 +101,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return refused("node " + to + " is not a member of this cluster");
         }
         if (member.get().profile().election().priority() == 0) {
-            return refused(situation.name(to) + " has priority 0 and is never promoted");
+            return refused(situation.name(to) + " has priority 0 and is never promoted by a switchover");
         }
         return objection(member.get())
                 .map(SwitchoverCheck::notYet)
@@ -130,7 +131,24 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return Optional.of(name + " is " + lag + " bytes behind, above the limit of "
                     + situation.rules().maximumLag());
         }
-        return new SwitchoverObstacles(situation).find(member.node(), wish.byForce());
+        return new SwitchoverObstacles(situation)
+                .find(member.node(), wish.byForce())
+                .or(() -> synchronousObjection(member.node()));
+    }
+
+    /// The election would resume the old primary after a needless outage (rule F5).
+    private Optional<String> synchronousObjection(NodeId node) {
+        if (situation.synchronousSets().isEmpty()) {
+            return Optional.empty();
+        }
+        return situation
+                        .view()
+                        .policy()
+                        .commitsWaitFor()
+                        .filter(set -> set.has(node))
+                        .isEmpty()
+                ? Optional.of(situation.name(node) + " is not a synchronous standby yet")
+                : new PromotionCheck(situation, node).missingQuorum();
     }
 
     private long lagOf(NodeId node) {

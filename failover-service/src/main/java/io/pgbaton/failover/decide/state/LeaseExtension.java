@@ -15,6 +15,17 @@ public record LeaseExtension(Situation situation) {
         return situation.lease().hasEnded() && situation.state().leaseHistory().hasNoPeerRouteWithout(promised());
     }
 
+    /// Whether the peer route ends when every reachable node has promised.
+    public boolean canEndPeerRoute() {
+        return situation
+                .state()
+                .leaseHistory()
+                .hasNoPeerRouteWithout(situation.view().members().stream()
+                        .filter(member -> situation.isReporting(member.node())
+                                || promised().contains(member))
+                        .toList());
+    }
+
     /// Starts the grace period. The primary's last full renewal has already expired, so its own grace period ends
     /// earlier.
     public void startGracePeriod(DecisionBuilder draft) {

@@ -39,6 +39,11 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         /// A lost primary was chosen again for being alone on its timeline.
         ALONE_CHOSEN(true),
         FIRST_PROMISE(false),
+        /// A node that has not responded to the election is reading or replaying its WAL.
+        RECOVERING(false),
+        /// That node stopped reporting progress.
+        RECOVERY_ENDED(false),
+        RECOVERY_REPORTED(false),
         UNREACHABLE_REPORTED(false),
         REFUSAL_REPORTED(false),
         TIMEOUT_REPORTED(false),

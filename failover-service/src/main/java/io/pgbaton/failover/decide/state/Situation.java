@@ -6,10 +6,13 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
@@ -67,6 +70,17 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                 .isPresent();
     }
 
+    /// Whether an operator has stopped or unregistered `node`.
+    public boolean isWithdrawn(NodeId node) {
+        return orders().resting().contains(node) || orders().unregistered().contains(node);
+    }
+
+    /// Whether `timeline` is newer than that of the last writer, as after a failed or manual promotion.
+    public boolean isUnconfirmed(Timeline timeline) {
+        List<ClusterView.Opened> opened = view().reign().opened();
+        return !opened.isEmpty() && timeline.compareTo(opened.getLast().timeline()) > 0;
+    }
+
     /// Returns the node from which this standby should stream.
     public NodeId upstreamOf(NodeId node) {
         return view().member(node)
@@ -97,6 +111,23 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
                 ? PrimarySilence.of(state, rules, moment())
                 : evidence().silence(node, moment());
         return of(node).lastHeartbeat().isPresent() && silence.compareTo(rules.silenceTimeout()) < 0;
+    }
+
+    /// Whether the node reads or replays its WAL, and has advanced within the promotion timeout.
+    public boolean isProgressing(NodeId node) {
+        return progressOf(node).isPresent()
+                && of(node).heartbeat()
+                        .map(last -> last.server().state())
+                        .filter(state -> state == ServerState.STARTING || state == ServerState.RUNNING)
+                        .isPresent();
+    }
+
+    /// The node's current work, unless it has stalled for the promotion timeout.
+    public Optional<WorkProgress> progressOf(NodeId node) {
+        return of(node).heartbeat()
+                .map(last -> last.server().progress())
+                .filter(progress -> isReporting(node)
+                        && progress.advancedWithin(rules.timeouts().promotion()));
     }
 
     /// Whether this standby has been silent for too long, or has not streamed for `atLeast`. Only the time up to

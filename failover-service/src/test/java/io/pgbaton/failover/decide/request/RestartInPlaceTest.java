@@ -66,10 +66,12 @@ class RestartInPlaceTest {
         world.get(1).lsn += World.RULES.maximumLag() + 1;
         RequestId request = restartAndStayDown();
 
-        world.run(PROMOTION_TIMEOUT);
+        world.run(PROMOTION_TIMEOUT.multipliedBy(2));
 
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
-        assertThat(world.resultOf(request).outcome().details()).contains(Reason.LAG_ABOVE_LIMIT.meaning());
+        assertThat(world.resultOf(request).outcome().successful()).isFalse();
+        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().details())
+                .contains(Reason.LAG_ABOVE_LIMIT.meaning());
     }
 
     @Test
@@ -80,7 +82,7 @@ class RestartInPlaceTest {
         world.run(PROMOTION_TIMEOUT);
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details())
-                .contains("n1 has not started after its restart");
+                .contains("n1 did not start after its restart");
 
         world.submit(new Request.Resume());
         assertThat(world.runUntil(() -> world.isSteady(2), SETTLE_TIME)).isTrue();

@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.decision;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -49,7 +50,23 @@ public sealed interface Phase {
     record Halted(Reason reason, String advice) implements Phase {}
 
     /// A switchover request. `to` is the standby to promote, or null for the best candidate. If it is the primary,
-    /// the switchover restarts it in place.
+    /// the switchover restarts it in place. `emergency` is true if an administrator requested the promotion
+    /// after the primary was lost, and thereby overrode the lag limit.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Switchover(RequestId request, @Nullable NodeId to) {}
+    record Switchover(
+            RequestId request,
+            @Nullable NodeId to,
+            @Nullable Boolean emergency) {
+
+        @JsonCreator
+        public Switchover {}
+
+        public Switchover(RequestId request, @Nullable NodeId to) {
+            this(request, to, null);
+        }
+
+        public boolean inEmergency() {
+            return Boolean.TRUE.equals(emergency);
+        }
+    }
 }
