@@ -147,6 +147,9 @@ public final class MoveLoop {
             if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
                 lineage.recordIfWritable(server.observer().last(), server.directory()::lastLocalTimeline);
             }
+            if (move instanceof Move.Stay || move instanceof Move.Adopt) {
+                adoption.enforce(server.observer().last());
+            }
             trackRecovery(cluster.decisions().log());
             if (move instanceof Move.Stay || move instanceof Move.Refuse) {
                 session.maintain(server.observer().last());

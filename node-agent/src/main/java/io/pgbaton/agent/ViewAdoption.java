@@ -6,10 +6,17 @@ import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.failover.CommitQuorum;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +29,8 @@ final class ViewAdoption {
 
     private final ClusterContext cluster;
     private final CommitQuorum commits;
+    private String checkedGeneration = "";
+    private String lastFailure = "";
 
     ViewAdoption(ClusterContext cluster, CommitQuorum commits) {
         this.cluster = cluster;
@@ -54,6 +63,46 @@ final class ViewAdoption {
         }
         pendingReason.ifPresent(reason -> LOG.debug("View {} is not adopted yet: {}", adopt.view(), reason));
         return adopted ? MoveResult.DONE : new MoveResult.Retry(RETRY_MILLIS);
+    }
+
+    /// Reverts and reports a manual change of `synchronous_standby_names` on the primary. The server is queried only
+    /// after it has reloaded its configuration.
+    void enforce(Observation observation) {
+        DecisionLog log = cluster.decisions().log();
+        ServerStatus status = observation.status();
+        if (status == null
+                || status.generation().equals(checkedGeneration)
+                || !observation.runsAs(Role.PRIMARY)
+                || !log.isSelfPrimary()
+                || !cluster.decisions().isCaughtUp()) {
+            return;
+        }
+        try {
+            commits.revertManualChange(
+                            log.view(),
+                            cluster.durable().current().view() == log.view().version())
+                    .ifPresent(this::reportManualChange);
+            checkedGeneration = status.generation();
+            lastFailure = "";
+        } catch (IOException | SQLException e) {
+            String failure = ServerContext.oneLine(e);
+            if (!failure.equals(lastFailure)) {
+                LOG.warn("Failed to check or restore synchronous_standby_names: {}", failure);
+            }
+            lastFailure = failure;
+        }
+    }
+
+    private void reportManualChange(String found) {
+        String details =
+                "Reverted a manual change of synchronous_standby_names to '" + PrintableText.shortened(found, 200)
+                        + "'. A failover can lose the commits made in between until the standbys have received them."
+                        + " To change synchronous replication, set pgbaton.failover.synchronous-mode.";
+        LOG.warn("{}", details);
+        cluster.events()
+                .emit(
+                        EventKind.SETTING_OVERRULED,
+                        Events.Content.succeeded(details, Map.of("setting", "synchronous_standby_names")));
     }
 
     /// The setting has no effect on a standby. It is set early so that it is already active at promotion.

@@ -62,6 +62,9 @@ final class ServiceRows {
     }
 
     private static String synchronousStandbys(ClusterPolicy.Synchronous set, ClusterView view) {
+        if (set.standbys().stream().anyMatch(view::isPrimary)) {
+            return "the first standbys (commits are blocked)";
+        }
         return set.required() + " of "
                 + String.join(", ", set.standbys().stream().map(view::nameOf).toList());
     }

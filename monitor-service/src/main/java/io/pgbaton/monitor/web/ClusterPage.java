@@ -91,6 +91,9 @@ public record ClusterPage(
     }
 
     private static String synchronous(ClusterPolicy.Synchronous set, ClusterSnapshot now) {
+        if (set.standbys().stream().anyMatch(now.view()::isPrimary)) {
+            return "the first standbys (commits are blocked)";
+        }
         String names = set.standbys().stream().map(now::name).collect(Collectors.joining(", "));
         return set.required() == 0 ? "" : "%d of %s".formatted(set.required(), names);
     }

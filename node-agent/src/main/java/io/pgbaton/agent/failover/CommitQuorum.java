@@ -34,6 +34,10 @@ public final class CommitQuorum {
     private @Nullable Quorum configured;
     private @Nullable Long seenAt;
     private @Nullable Lsn targetLsn;
+    /// The last setting of this agent that the primary was seen to use.
+    private @Nullable String applied;
+    /// Whether the checkpointer may not have enabled synchronous commits yet.
+    private boolean enabling;
 
     public CommitQuorum(ServerContext server) {
         this.server = server;
@@ -78,7 +82,8 @@ public final class CommitQuorum {
         if (!quorum.equals(configured)) {
             configure(quorum);
         }
-        Optional<String> pendingReason = pendingReason(quorum);
+        Optional<String> pendingReason = pendingReason(
+                quorum, standbyNames.names().containsKey(server.config().node().id()));
         if (pendingReason.isEmpty() && !quorum.equals(all(standbyNames))) {
             return Optional.of("a renamed standby has not connected under its new name yet");
         }
@@ -95,13 +100,14 @@ public final class CommitQuorum {
         }
     }
 
-    private Optional<String> pendingReason(Quorum quorum) throws SQLException {
+    /// A set that `includesSelf` blocks all commits and lets no standby be elected, so it needs no confirmation.
+    private Optional<String> pendingReason(Quorum quorum, boolean includesSelf) throws SQLException, IOException {
         SynchronousCommitState found = queryState();
         if (!found.setting().equals(quorum.setting())) {
-            seenAt = null;
-            configured = null;
+            configure(quorum);
             return Optional.of("the server has not reloaded its configuration yet");
         }
+        applied = found.setting();
         if (seenAt == null) {
             seenAt = System.nanoTime();
         }
@@ -109,7 +115,7 @@ public final class CommitQuorum {
             return Optional.of("waiting for the server processes to apply the setting");
         }
         Optional<String> pendingReason = found.pendingReason(quorum.required(), quorum.names());
-        if (pendingReason.isPresent()) {
+        if (pendingReason.isPresent() || includesSelf) {
             return pendingReason;
         }
         if (targetLsn == null) {
@@ -126,6 +132,7 @@ public final class CommitQuorum {
     public void prepare(ClusterView view) throws SQLException, IOException {
         Optional<SynchronousStandbyNames> standbyNames = standbyNames(view);
         active = null;
+        applied = null;
         previous = standbyNames.orElse(null);
         if (standbyNames.isEmpty() || all(standbyNames.get()).equals(configured)) {
             return;
@@ -133,28 +140,58 @@ public final class CommitQuorum {
         configure(all(standbyNames.get()));
     }
 
-    /// Like [#prepare], but waits until every new server process uses the setting.
+    /// Like [#prepare], but waits until every new server process uses the setting. If it was empty, commits wait only
+    /// after the checkpointer has reloaded it too.
     void prepareNow(ClusterView view) throws SQLException, IOException {
+        Optional<Quorum> quorum = standbyNames(view).map(CommitQuorum::all);
+        enabling = quorum.filter(next -> next.required() > 0).isPresent()
+                && (enabling || currentSetting().isEmpty());
         configured = null;
         prepare(view);
-        Optional<Quorum> quorum = standbyNames(view).map(CommitQuorum::all);
         if (quorum.isEmpty()) {
             return;
         }
-        boolean read = false;
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!read && System.nanoTime() < deadline) {
-            try (Connection connection = server.postgres().connect(TIMEOUT)) {
-                read = SynchronousCommitState.setting(connection)
-                        .equals(quorum.get().setting());
+        while (!isReloaded(quorum.get())) {
+            if (System.nanoTime() >= deadline) {
+                throw new IOException("the server did not apply the new synchronous_standby_names");
             }
-            if (!read) {
-                Pause.millis(5);
-            }
+            Pause.millis(5);
         }
-        if (!read) {
-            throw new IOException("the server did not apply the new synchronous_standby_names");
+        if (enabling) {
+            Pause.millis(RELOAD_GRACE_NANOS / 1_000_000);
+            enabling = false;
         }
+        applied = quorum.get().setting();
+    }
+
+    private boolean isReloaded(Quorum quorum) throws SQLException {
+        try (Connection connection = server.postgres().connect(TIMEOUT)) {
+            return SynchronousCommitState.setting(connection).equals(quorum.setting())
+                    && (!enabling || SynchronousCommitState.isCheckpointerReady(connection));
+        }
+    }
+
+    private String currentSetting() throws SQLException {
+        try (Connection connection = server.postgres().connect(TIMEOUT)) {
+            return SynchronousCommitState.setting(connection);
+        }
+    }
+
+    /// On the primary: reverts a setting that this agent did not make, and returns it. `adopted` is whether the node
+    /// has adopted `view`, which is all that a restarted agent knows about its earlier setting.
+    public Optional<String> revertManualChange(ClusterView view, boolean adopted) throws SQLException, IOException {
+        Optional<Quorum> wanted = standbyNames(view).map(CommitQuorum::all).filter(quorum -> quorum.required() > 0);
+        if (wanted.isEmpty() || (applied == null && !adopted)) {
+            return Optional.empty();
+        }
+        Quorum expected = configured == null ? wanted.get() : configured;
+        String found = currentSetting();
+        if (found.equals(expected.setting()) || found.equals(applied)) {
+            return Optional.empty();
+        }
+        configure(expected);
+        return Optional.of(found);
     }
 
     private void configure(Quorum quorum) throws SQLException, IOException {

@@ -86,6 +86,13 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
         }
     }
 
+    /// Unlike [#query], this works during recovery.
+    public static boolean isCheckpointerReady(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return CheckpointerState.isIdle(statement);
+        }
+    }
+
     public static SynchronousCommitState query(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             List<Sender> senders = new ArrayList<>();

@@ -6,11 +6,13 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,7 @@ class SynchronousTest {
                     .isEqualTo("quorum");
 
             renameWhileCommitsWait(cluster, first, second);
+            revertsManualChanges(cluster, first);
 
             // the first commit on the next primary also waits
             cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(first.id)));
@@ -72,6 +75,49 @@ class SynchronousTest {
                                     .name()
                                     .equals(event.outcome().data().get("reason"))));
         }
+    }
+
+    /// A registration in strict mode names the primary as its own standby (rule C1).
+    @Test
+    void commitsBlockUntilFirstStandbyStreams(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(new NodeId(1))));
+            TestNode first = cluster.primary(1);
+            CompletableFuture<Void> commit =
+                    CompletableFuture.runAsync(() -> first.server.execute("CREATE TABLE t ()"));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> first.server
+                            .query("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                            .equals("1"));
+            cluster.await(1, beat -> beat.standing().view() == cluster.version());
+
+            TestNode second = cluster.standby(2);
+            assertThat(commit).isNotDone();
+            waitForOne(cluster, second);
+            cluster.change(1, 1, new Phase.Steady());
+            assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
+        }
+    }
+
+    private static void revertsManualChanges(TestCluster cluster, TestNode primary) {
+        String managed = primary.server.query(NAMES);
+        for (String manual : List.of("", "*")) {
+            primary.server.execute("ALTER SYSTEM SET synchronous_standby_names = '" + manual + "'");
+            primary.server.execute("SELECT pg_reload_conf()");
+            Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+                assertThat(manualChanges(cluster)).anyMatch(details -> details.contains("to '" + manual + "'"));
+                assertThat(primary.server.query(NAMES)).isEqualTo(managed);
+            });
+        }
+        assertThat(manualChanges(cluster)).hasSize(2);
+    }
+
+    private static List<String> manualChanges(TestCluster cluster) {
+        return cluster.events(1, EventKind.SETTING_OVERRULED).stream()
+                .map(event -> event.outcome().details())
+                .filter(details -> details.contains("synchronous_standby_names"))
+                .toList();
     }
 
     /// The standby attaches under its new name before the old name is removed, so the change blocks no commit.

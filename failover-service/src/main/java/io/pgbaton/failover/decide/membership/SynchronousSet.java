@@ -20,6 +20,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Maintains the set of synchronous standbys (rule F5). The set changes in the view first and on the primary
 /// afterwards, so an election consults the members of every set that may be in effect.
@@ -83,10 +84,11 @@ public final class SynchronousSet {
         return new ClusterPolicy.Synchronous(Math.min(rule.standbys(), standbys.size()), List.copyOf(standbys));
     }
 
-    /// Strict mode starts once enough standbys are available. After that the set never shrinks below the required
+    /// The set stays as it is until enough standbys are available. After that it never shrinks below the required
     /// size, and commits wait for standbys that are down.
     private Optional<ClusterPolicy.Synchronous> strictSet(NavigableSet<NodeId> eligible) {
-        boolean active = current.filter(set -> set.required() > 0).isPresent();
+        boolean active = current.filter(set -> set.required() > 0 && !set.has(situation.primary()))
+                .isPresent();
         if (eligible.size() < rule.standbys()) {
             if (!active) {
                 return Optional.empty();
@@ -165,9 +167,32 @@ public final class SynchronousSet {
         emit(next, reason);
     }
 
-    /// Reports that the decision of `draft` leaves no synchronous standby.
-    public void emitEmptied() {
-        emit(EMPTY, Reason.SYNCHRONOUS_SET_EMPTY);
+    public static boolean isStrict(Situation situation) {
+        return situation
+                        .rules()
+                        .options()
+                        .synchronous()
+                        .of(situation.view().cluster())
+                        .mode()
+                == SynchronousRules.Mode.STRICT;
+    }
+
+    /// Returns and reports the set of a newly registered primary, which has no standby yet (rule C1). In strict mode
+    /// the set is the primary itself. It never confirms its own commits, so they block until standbys replace it.
+    public ClusterPolicy.@Nullable Synchronous atRegistration(NodeId primary) {
+        if (isStrict(situation)) {
+            draft.emit(EventDraft.of(
+                            EventKind.SYNCHRONOUS_DEGRADED,
+                            "Commits block until enough synchronous standbys are streaming")
+                    .because(Reason.SYNCHRONOUS_SET_EMPTY)
+                    .with("required", Integer.toString(rule.standbys()))
+                    .with("standbys", ""));
+            return new ClusterPolicy.Synchronous(1, List.of(primary));
+        }
+        if (current.filter(set -> set.required() > 0).isPresent()) {
+            emit(EMPTY, Reason.SYNCHRONOUS_SET_EMPTY);
+        }
+        return current.isPresent() ? EMPTY : null;
     }
 
     private void emit(ClusterPolicy.Synchronous next, Reason reason) {

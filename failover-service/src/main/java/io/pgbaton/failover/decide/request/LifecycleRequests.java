@@ -46,9 +46,8 @@ record LifecycleRequests(Situation situation) {
     private Feasibility checkServer(NodeId id) {
         String name = situation.name(id);
         return switch (situation.of(id).lastHeartbeat().orElseThrow().condition()) {
-            case WRITABLE ->
-                Feasibility.possible("adopt " + name + ", which is already writable, as the first primary");
-            case STREAMING, DETACHED -> Feasibility.possible("promote " + name + " as the first primary");
+            case WRITABLE -> plan(List.of("adopt " + name + ", which is already writable, as the first primary"));
+            case STREAMING, DETACHED -> plan(List.of("promote " + name + " as the first primary"));
             case BUSY -> Feasibility.notYet("the server of " + name + " is starting");
             case DOWN -> Feasibility.notYet("the server of " + name + " is not running");
             case EMPTY -> Feasibility.refused(name + " has an empty data directory; run initdb first");
@@ -80,7 +79,14 @@ record LifecycleRequests(Situation situation) {
             steps.add("promote " + name + " at its recovery target under term " + situation.nextTerm());
             steps.add("rewind or clone the standbys, which discards all later transactions");
         }
-        if (isSynchronous()) {
+        return plan(steps);
+    }
+
+    private Feasibility plan(List<String> registration) {
+        List<String> steps = new ArrayList<>(registration);
+        if (SynchronousSet.isStrict(situation)) {
+            steps.add("warning: in strict synchronous mode, commits block until enough standbys are streaming");
+        } else if (isSynchronous()) {
             steps.add("warning: commits do not wait for a synchronous standby until one is streaming");
         }
         return new Feasibility.Possible(steps);
@@ -190,13 +196,10 @@ record LifecycleRequests(Situation situation) {
                 hasNewSystemId(id) ? List.of() : situation.view().reign().opened();
         ClusterPolicy policy = situation.view().policy();
 
-        if (isSynchronous()) {
-            new SynchronousSet(situation, draft).emitEmptied();
-        }
         failOpenRequest(draft, Reason.PRIMARY_REGISTERED);
         draft.setPolicy(new ClusterPolicy(
                         policy.pause(),
-                        emptiedSet(),
+                        new SynchronousSet(situation, draft).atRegistration(id),
                         null,
                         policy.standingOrders().register(id).start(id))
                 .with(situation.managed())

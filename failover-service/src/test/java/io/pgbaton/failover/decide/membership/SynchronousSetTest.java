@@ -90,9 +90,16 @@ public class SynchronousSetTest {
     }
 
     @Test
-    void strictModeStartsOnlyWithEnoughStandbys() {
+    void strictModeBlocksCommitsUntilEnoughStandbysStream() {
         World world = world(2, SynchronousRules.Mode.STRICT, 2);
-        assertThat(set(world)).isEmpty();
+        assertThat(set(world)).contains(any(1, 1));
+
+        world.agent(3).upstream = new NodeId(1);
+        world.run(LONG);
+        assertThat(set(world)).contains(any(2, 2, 3));
+        assertThat(world.logged(Decision.ViewChanged.class))
+                .allMatch(change ->
+                        change.view().policy().commitsWaitFor().orElseThrow().required() > 0);
     }
 
     @Test

@@ -165,8 +165,22 @@ class LifecycleRequestsTest {
     }
 
     @Test
-    void registrationEmptiesSynchronousSet() {
+    void registrationBlocksCommitsInStrictMode() {
         world = SynchronousSetTest.world(3, SynchronousRules.Mode.STRICT, 1);
+        stopPrimary();
+        world.get(2).silent = true;
+        world.get(3).silent = true;
+        restore(1, Reason.RESTORE_COMPLETE);
+
+        submit(new Request.ReregisterPrimary(N1, null));
+
+        assertThat(world.last(EventKind.REQUEST_ACCEPTED).outcome().details()).contains("commits block");
+        assertThat(world.view().policy().commitsWaitFor()).contains(new ClusterPolicy.Synchronous(1, List.of(N1)));
+    }
+
+    @Test
+    void registrationEmptiesSynchronousSet() {
+        world = SynchronousSetTest.world(3, SynchronousRules.Mode.ON, 1);
         stopPrimary();
         world.get(2).silent = true;
         world.get(3).silent = true;

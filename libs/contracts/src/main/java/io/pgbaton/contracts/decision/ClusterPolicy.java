@@ -69,7 +69,7 @@ public record ClusterPolicy(
 
     /// The desired synchronous replication: a commit waits for `required` of `standbys`. The primary's
     /// `synchronous_standby_names` follows the view, never the reverse (rule F5). Without standbys, commits do not
-    /// wait.
+    /// wait. If the only standby is the primary itself, all commits block (rule C1).
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Synchronous(int required, List<NodeId> standbys) {
 

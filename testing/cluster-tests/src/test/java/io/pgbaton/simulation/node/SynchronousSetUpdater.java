@@ -34,21 +34,22 @@ final class SynchronousSetUpdater {
             return false;
         }
         configure(wanted.get());
-        boolean met = mutations.has(Mutation.QUORUM_UNPROVEN) || isProven(wanted.get());
+        boolean met = mutations.has(Mutation.QUORUM_UNPROVEN) || isProven(wanted.get(), view);
         if (met) {
             active = wanted.get();
         }
         return met;
     }
 
-    private boolean isProven(ClusterPolicy.Synchronous wanted) {
+    private boolean isProven(ClusterPolicy.Synchronous wanted, ClusterView view) {
         if (!server.commits().uses(wanted)) {
             return false;
         }
         if (end == null) {
             end = server.files().wal;
         }
-        return server.commits().countHaving(wanted, end) >= wanted.required();
+        return wanted.standbys().stream().anyMatch(view::isPrimary)
+                || server.commits().countHaving(wanted, end) >= wanted.required();
     }
 
     /// Configures a standby or candidate, so that its first commit as primary is already synchronous.
