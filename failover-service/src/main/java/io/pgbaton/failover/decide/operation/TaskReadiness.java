@@ -11,6 +11,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
+import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.evidence.NodeCondition;
@@ -116,11 +117,25 @@ record TaskReadiness(Situation situation, Operation operation) {
     }
 
     private boolean hasCaughtUp(Heartbeat heartbeat) {
-        return situation.hasFollowedLastPrimary(heartbeat)
-                && Optional.ofNullable(heartbeat.server().replication())
-                                .map(Heartbeat.Replication::lagBytes)
-                                .orElse(0L)
-                        <= situation.rules().maximumLag();
+        return situation.hasFollowedLastPrimary(heartbeat) && new ReplayLag(situation, heartbeat.node()).isAcceptable();
+    }
+
+    /// Whether a server that is not ready reports progress, for example in its startup or a rewind.
+    boolean isServerProgressing() {
+        return servers()
+                .filter(node -> situation.view().isPrimary(node)
+                        ? primaryProblem().isPresent()
+                        : standbyProblem(node).isPresent())
+                .anyMatch(node -> !situation.of(node).is(NodeCondition.STREAMING)
+                        && situation.progressOf(node).isPresent());
+    }
+
+    /// Whether a standby is replaying a backlog, such as the WAL that was written during its restart.
+    boolean isStandbyCatchingUp() {
+        return servers()
+                .filter(node -> standbyProblem(node).isPresent())
+                .map(node -> new ReplayLag(situation, node))
+                .anyMatch(lag -> lag.isReplaying() && !lag.isAcceptable());
     }
 
     /// Finds a server whose agent has not processed this operation and the current parameters. In a dry run, no

@@ -36,6 +36,9 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
     private static final Duration NEXT_STEP_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(10);
 
+    /// Replay can advance without ever catching up with the primary.
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofHours(6);
+
     /// An agent drops a restart command after a minute, and when it is restarted itself.
     private static final Duration RESEND_INTERVAL = Duration.ofSeconds(75);
 
@@ -120,8 +123,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
                 continueWith(
                         situation.managed(),
                         new Work(work.steps().subList(1, work.steps().size()), work.primary(), work.term(), null));
-            case StepCheck.Waiting(String why) ->
-                await(task.message() + " timed out: " + why, work.begun() == null ? NEXT_STEP_TIMEOUT : STEP_TIMEOUT);
+            case StepCheck.Waiting(String why) -> awaitStep(work, task.message() + " timed out: " + why);
             case StepCheck.NotRestarted(NodeId node) -> {
                 await(situation.name(node) + " did not restart; see its agent's log", STEP_TIMEOUT);
                 if (!draft.hasChange() && draft.hasWaited(Milestone.Kind.RESTART_SENT, RESEND_INTERVAL)) {
@@ -167,6 +169,19 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             draft.emit(event(EventKind.OPERATION_APPLIED, "completed: " + result));
         } else {
             store(state, Stage.RUNNING, plan().describe(work.steps().getFirst()), work);
+        }
+    }
+
+    /// The timeout of a step that has begun counts only the time without progress.
+    private void awaitStep(Work work, String failure) {
+        if (work.begun() == null) {
+            await(failure, NEXT_STEP_TIMEOUT);
+        } else if (checks().isServerProgressing()
+                || (checks().isStandbyCatchingUp()
+                        && !draft.hasWaited(Milestone.Kind.TASK_CATCHING_UP, CATCH_UP_TIMEOUT))) {
+            stopTimer();
+        } else {
+            await(failure, STEP_TIMEOUT);
         }
     }
 
@@ -218,6 +233,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
 
     static void write(Situation situation, DecisionBuilder draft, ManagedState state, String details) {
         draft.clear(Milestone.of(Milestone.Kind.TASK_WAITING));
+        draft.clear(Milestone.of(Milestone.Kind.TASK_CATCHING_UP));
         draft.setPolicy(situation.view().policy().with(state));
         draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.OPERATION_ADVANCED, details));
     }

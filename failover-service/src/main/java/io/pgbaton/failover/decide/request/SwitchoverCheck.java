@@ -4,8 +4,8 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Instant;
@@ -126,9 +126,9 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (!member.electable()) {
             return Optional.of(name + " is not electable at the moment");
         }
-        long lag = lagOf(member.node());
-        if (lag > situation.rules().maximumLag() && !wish.byForce()) {
-            return Optional.of(name + " is " + lag + " bytes behind, above the limit of "
+        ReplayLag lag = new ReplayLag(situation, member.node());
+        if (!lag.isAcceptable() && !wish.byForce()) {
+            return Optional.of(name + " is " + lag.bytes() + " bytes behind, above the limit of "
                     + situation.rules().maximumLag());
         }
         return new SwitchoverObstacles(situation)
@@ -149,15 +149,6 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
                         .isEmpty()
                 ? Optional.of(situation.name(node) + " is not a synchronous standby yet")
                 : new PromotionCheck(situation, node).missingQuorum();
-    }
-
-    private long lagOf(NodeId node) {
-        return situation
-                .of(node)
-                .heartbeat()
-                .map(heartbeat -> heartbeat.server().replication())
-                .map(Heartbeat.Replication::lagBytes)
-                .orElse(0L);
     }
 
     private Feasibility possible(String target, List<NodeId> candidates) {

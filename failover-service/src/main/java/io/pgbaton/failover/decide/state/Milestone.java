@@ -57,6 +57,8 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         OPERATION_PREPARING(true),
         /// The cluster's task started to wait for its current condition.
         TASK_WAITING(true),
+        /// The current step started to wait for a standby with a replay backlog.
+        TASK_CATCHING_UP(true),
         RESTART_SENT(true);
 
         private final boolean persistent;

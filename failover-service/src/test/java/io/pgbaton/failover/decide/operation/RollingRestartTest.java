@@ -7,6 +7,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.failover.script.World;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,40 @@ class RollingRestartTest {
         fleet.reach(Status.DONE);
 
         assertThat(world.agents.values()).allMatch(agent -> agent.starts == 1);
+    }
+
+    @Test
+    void waitsForSlowStartupAndCatchUp() {
+        restartFirstStandby();
+        world.get(2).recover(Duration.ZERO);
+        world.run(Duration.ofMinutes(11));
+        world.get(2).finishRecovery();
+        world.get(2).lagBytes = 1L << 30;
+        world.run(Duration.ofMinutes(11));
+        assertThat(restarts(world)).isEqualTo("2");
+        world.get(2).lagBytes = 0;
+        fleet.reach(Status.DONE);
+    }
+
+    @Test
+    void failsWhenStartupStalls() {
+        restartFirstStandby();
+        world.get(2).recover(Duration.ofMinutes(1));
+        fleet.reach(Status.FAILED);
+        assertThat(fleet.status().problem()).contains("timed out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 500, DONE", "5000, 5000, FAILED", "5000, 0, FAILED", "50000, 500, FAILED"})
+    void toleratesOnlyBriefLagAboveTheLimit(long bytes, long millis, Status result) {
+        world.agents.values().forEach(agent -> {
+            agent.lagBytes = bytes;
+            agent.lagMillis = millis;
+        });
+        fleet.run(1);
+        fleet.start(RESTART, 1);
+        fleet.reach(result);
+        assertThat(world.isSteady(result == Status.DONE ? 2 : 1)).isTrue();
     }
 
     private void restartFirstStandby() {
