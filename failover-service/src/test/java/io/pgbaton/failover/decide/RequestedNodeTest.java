@@ -75,6 +75,15 @@ class RequestedNodeTest {
     }
 
     @Test
+    void acceptLossRanksFailedCandidateWithVoters() {
+        haltWithCompleteCopyOnThird(Exclusion.STANDBY_SITE);
+        world.get(3).promotes = false;
+        submitAndRestartService(new Request.AcceptLoss(THIRD));
+        world.get(3).promotes = true;
+        assertPromotes(new Request.AcceptLoss(null), 3);
+    }
+
+    @Test
     void voterWinsTieWithExcludedNodeOfHigherPriority() {
         exclude(Exclusion.STANDBY_SITE);
         losePrimaryAheadOf(2, 3);

@@ -83,6 +83,10 @@ public final class ElectionChoice {
                 return;
             }
         }
+        if (chosen.filter(this::isFormerBetterThan).isPresent()) {
+            promoteFormer(rankings.withFormers(rankings.formerPrimaries()), Reason.FURTHEST_LSN);
+            return;
+        }
         if (chosen.isPresent()) {
             Decision.Tail tail = WalTailSource.offer(situation, freezing, chosen.get(), old.applies(automatic))
                     .orElse(null);
@@ -99,6 +103,15 @@ public final class ElectionChoice {
             return;
         }
         handleNoCandidate(ranking);
+    }
+
+    /// An administrator who accepts a loss gets the node with the most WAL, even if it is a failed candidate.
+    private boolean isFormerBetterThan(Candidate standby) {
+        return freezing.cause() == Reason.LOSS_ACCEPTED
+                && rankings.ofFormers()
+                        .chosen()
+                        .filter(former -> former.isAheadOf(standby, 0))
+                        .isPresent();
     }
 
     /// The flapping limit (rule F11) keeps the role where it is.
