@@ -97,6 +97,20 @@ public final class SimulatedCluster {
         group.start();
         submit(new Request.RegisterPrimary(new NodeId(1)));
         runUntil(cluster -> cluster.isHealthy(), START_TIMEOUT);
+        if (awaitsFirstStandbys()
+                && settings.standbys()
+                        >= settings.options().synchronous().defaultRule().standbys()) {
+            runUntil(cluster -> !cluster.awaitsFirstStandbys(), START_TIMEOUT);
+            long version = view().version();
+            runUntil(cluster -> cluster.view().policy().leaseTerms().acknowledged() >= version, START_TIMEOUT);
+        }
+    }
+
+    /// Whether strict mode blocks commits after a registration (rule C1).
+    private boolean awaitsFirstStandbys() {
+        return view().policy().commitsWaitFor().stream()
+                .flatMap(set -> set.standbys().stream())
+                .anyMatch(view()::isPrimary);
     }
 
     /// Starts another standby, without waiting for it to join.
