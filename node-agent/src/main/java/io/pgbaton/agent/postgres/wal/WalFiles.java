@@ -25,6 +25,7 @@ public final class WalFiles {
 
     private static final int PAGE = 8192;
     private static final int PAGE_ADDRESS_OFFSET = 8;
+    private static final int SIZE_SAMPLES = 4;
     private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9A-F]{24}");
 
     private final Path directory;
@@ -37,18 +38,22 @@ public final class WalFiles {
         this.segmentSize = segmentSize;
     }
 
-    /// Takes the segment size from any existing segment.
+    /// Takes the segment size from the largest of a few segments. A failed `pg_rewind` leaves truncated ones, and a
+    /// running server may remove one at any time.
     public static WalFiles of(DataDirectory data, Timeline timeline) throws IOException {
         return of(data.wal(), timeline);
     }
 
     static WalFiles of(Path wal, Timeline timeline) throws IOException {
         try (Stream<Path> files = Files.list(wal)) {
-            Path any = files.filter(file ->
+            long size = files.filter(file ->
                             SEGMENT_NAME.matcher(file.getFileName().toString()).matches())
-                    .findAny()
+                    .mapToLong(file -> file.toFile().length())
+                    .filter(length -> Long.bitCount(length) == 1)
+                    .limit(SIZE_SAMPLES)
+                    .max()
                     .orElseThrow(() -> new IOException("pg_wal contains no segments"));
-            return new WalFiles(wal, timeline, Files.size(any));
+            return new WalFiles(wal, timeline, size);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
