@@ -6,11 +6,14 @@ import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Heartbeat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -63,7 +66,33 @@ public final class Fencing {
         if (!stopped.done()) {
             return MoveResult.failed("cannot release term " + fence.term() + ": " + stopped.message());
         }
+        if (fence.how() == Move.ShutdownMode.CLEAN) {
+            recordFinalPosition();
+        }
         return recordFence(fence);
+    }
+
+    /// The last observation can be many commits old. A switchover must not promote a standby that lacks them.
+    private void recordFinalPosition() {
+        server.observer().checkPostmaster();
+        Heartbeat.Wal last = cluster.heartbeats().last().server().wal();
+        if (last == null || last.written() == null) {
+            return;
+        }
+        try {
+            // The shutdown checkpoint may have recycled the segment of the last observation.
+            Lsn known = Lsn.furthest(
+                    last.written(),
+                    server.directory()
+                            .control()
+                            .map(control -> new Lsn(control.checkpoint().bytes() + 1))
+                            .orElse(last.written()));
+            cluster.heartbeats()
+                    .recordFinalPosition(
+                            last.timeline(), WalRecords.end(server.directory(), last.timeline(), known, _ -> {}));
+        } catch (IOException e) {
+            LOG.warn("Failed to read the end of the WAL; reporting the last observed position: {}", e.toString());
+        }
     }
 
     private Postgres.Outcome stopServer(Move.ShutdownMode how) {

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
@@ -12,9 +13,10 @@ import java.util.Optional;
 
 /// The first fields of `global/pg_control`, whose offsets have been stable since PostgreSQL 9.3. The file is read
 /// directly because `pg_controldata` is too slow right after a crash.
-public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
+public record ControlFile(SystemId systemId, DbState state, Timeline timeline, Lsn checkpoint) {
 
     private static final int STATE_OFFSET = 16;
+    private static final int CHECKPOINT_OFFSET = 32;
     private static final int TIMELINE_OFFSET = 48;
     private static final int HEADER_BYTES = 56;
 
@@ -57,6 +59,7 @@ public record ControlFile(SystemId systemId, DbState state, Timeline timeline) {
             return Optional.empty();
         }
         SystemId systemId = new SystemId(Long.toUnsignedString(bytes.getLong(0)));
-        return Optional.of(new ControlFile(systemId, DbState.values()[state], new Timeline(timeline)));
+        return Optional.of(new ControlFile(
+                systemId, DbState.values()[state], new Timeline(timeline), new Lsn(bytes.getLong(CHECKPOINT_OFFSET))));
     }
 }

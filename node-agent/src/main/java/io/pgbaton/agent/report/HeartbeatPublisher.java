@@ -10,6 +10,8 @@ import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -137,6 +139,11 @@ public final class HeartbeatPublisher implements Runnable {
             lastDescribed = lastBeat;
             reports.report(described());
         }
+    }
+
+    /// Replaces the last observed position of a stopped primary with the end of its WAL.
+    public synchronized void recordFinalPosition(Timeline timeline, Lsn end) {
+        lastWal = new Heartbeat.Wal(timeline, end, end, null, null);
     }
 
     /// Publishes the node description immediately, after a change that other components are waiting for.

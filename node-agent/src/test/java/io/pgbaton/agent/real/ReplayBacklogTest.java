@@ -99,6 +99,14 @@ class ReplayBacklogTest {
                             .anyMatch(answer -> answer.node().equals(second.id)));
             cluster.promote(2, null);
             assertThat(second.server.query("SELECT count(*) FROM bulk")).isEqualTo("40000");
+
+            // the release of a switchover includes a commit after the last observation
+            Lsn lastCommit = Lsn.parse(second.server.query("SELECT pg_logical_emit_message(true, 'last', '')"));
+            cluster.stopForSwitchover(1);
+            Heartbeat.Wal released =
+                    Objects.requireNonNull(cluster.last(2).server().wal());
+            assertThat(Objects.requireNonNullElse(released.written(), released.replayed()))
+                    .isGreaterThan(lastCommit);
         }
     }
 
