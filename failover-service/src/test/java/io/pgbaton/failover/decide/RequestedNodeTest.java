@@ -144,6 +144,16 @@ class RequestedNodeTest {
     }
 
     @Test
+    void oldPrimaryResumesAfterFailedEmergencyPromotion() {
+        world = SynchronousSetTest.world(3, SynchronousRules.Mode.STRICT, 1);
+        losePrimaryAheadOf(2, 3);
+        world.get(3).promotes = false;
+        submitAndRestartService(new Request.AcceptLoss(THIRD));
+        world.get(1).silent = false;
+        assertThat(world.runUntil(() -> world.isSteady(1), LONG)).isTrue();
+    }
+
+    @Test
     void switchoverTargetBehindAnotherStandbyMustCopyTheTail() {
         world.get(1).lsn += 100;
         world.get(2).lsn += 100;

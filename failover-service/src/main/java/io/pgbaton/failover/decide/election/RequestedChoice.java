@@ -2,10 +2,12 @@ package io.pgbaton.failover.decide.election;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
@@ -188,14 +190,30 @@ final class RequestedChoice {
         return old.mayHaveOpenedTimeline(candidate) && situation.isReporting(candidate) && old.hasTimeLeft(candidate);
     }
 
-    /// Whether the responses would show any commit that the target of a switchover acknowledged (rule S3). No other
-    /// node has been chosen since the old primary stopped.
+    /// Whether the responses would show any commit that a failed candidate acknowledged (rule S3). In a switchover,
+    /// only the target has been chosen since the old primary stopped.
     private boolean areCandidatesCommitsKnown() {
+        if (isLastTimelineNewest()) {
+            return true;
+        }
         Set<NodeId> responded = responses().map(Candidate::node).collect(Collectors.toSet());
         return freezing.switchover() != null
                 && (responded.contains(situation.primary())
                         || situation.view().policy().commitsWaitFor().stream()
                                 .allMatch(set -> set.isCoveredBy(responded)));
+    }
+
+    /// Whether every server has responded, and none has opened a timeline since the last writer.
+    private boolean isLastTimelineNewest() {
+        return situation.view().members().stream()
+                .map(ClusterView.Member::node)
+                .filter(situation::isServer)
+                .allMatch(node -> situation
+                        .of(node)
+                        .answerTo(freezing.next())
+                        .map(FreezeAnswer::position)
+                        .filter(position -> !situation.isUnconfirmed(position.timeline()))
+                        .isPresent());
     }
 
     private boolean hasAllWal(Candidate former) {
