@@ -19,6 +19,7 @@ import io.pgbaton.failover.evidence.ClusterEvidence;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -138,11 +139,15 @@ record WhatIfAnalysis(Situation live) {
         MonotonicTime opened = simulated.moment().plus((election.compareTo(lease) > 0 ? election : lease).negated());
         // a grace period only delays the outcome
         MonotonicTime longAgo = simulated.moment().plus(Duration.ofDays(-1));
-        Map<Milestone, MonotonicTime> marks = Map.of(
+        Map<Milestone, MonotonicTime> marks = new HashMap<>(Map.of(
                 Milestone.of(Milestone.Kind.FIRST_PROMISE),
                 opened,
                 Milestone.of(Milestone.Kind.PEER_ROUTE_ENDED),
-                longAgo);
+                longAgo));
+        view.members().stream()
+                .map(ClusterView.Member::node)
+                .filter(simulated::isProgressing)
+                .forEach(node -> marks.put(Milestone.of(Milestone.Kind.RECOVERING, node), longAgo));
         ServiceMemory memory = new ServiceMemory(opened, marks, Map.of(), List.of(), null);
         ClusterState state = new ClusterState(
                 frozen,

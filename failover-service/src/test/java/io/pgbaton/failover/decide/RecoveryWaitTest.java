@@ -2,6 +2,7 @@ package io.pgbaton.failover.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.ServerState;
@@ -30,6 +31,13 @@ class RecoveryWaitTest {
         world.get(3).state = state;
         world.get(1).silent = true;
         assertWaitsFor(3);
+    }
+
+    @Test
+    void whatIfPredictsTheWait() {
+        world.get(3).recover(Duration.ZERO);
+        world.run(Duration.ofSeconds(1));
+        assertThat(world.whatIf(1).outcome().reason()).isEqualTo(Reason.IN_CRASH_RECOVERY);
     }
 
     @Test

@@ -123,7 +123,11 @@ public final class ElectionEvents {
     }
 
     public void reportRecoveryOnce(List<NodeId> recovering) {
-        if (!recovering.isEmpty() && situation.phaseLasted(situation.rules().lease())) {
+        boolean lasting = recovering.stream()
+                .map(node -> Milestone.of(Milestone.Kind.RECOVERING, node))
+                .anyMatch(since -> situation.isMarked(since)
+                        && situation.isDue(since, situation.rules().lease()));
+        if (lasting) {
             String why = "the election continues automatically when these nodes have read their WAL: "
                     + names(recovering) + "; `pgbaton cluster show` shows the progress";
             emitOnce(
