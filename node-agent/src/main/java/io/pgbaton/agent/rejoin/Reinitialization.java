@@ -6,6 +6,7 @@ import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.ReinitRules;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -66,7 +67,10 @@ record Reinitialization(
     private Postgres.Outcome stop() {
         // The kill must not be reported as a crash.
         server.observer().rebuilding(true);
-        return server.postgres().kill(KILL_TIMEOUT);
+        Postgres.Outcome killed = server.postgres().kill(KILL_TIMEOUT);
+        // A zombie keeps its socket lock file valid, and the copy has no pid file to identify it.
+        boolean _ = new ServerProcesses(server.directory()).awaitReaped(KILL_TIMEOUT);
+        return killed;
     }
 
     private Optional<String> objection(Decision.Clone command) {
