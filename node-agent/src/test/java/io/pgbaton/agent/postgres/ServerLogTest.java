@@ -70,4 +70,18 @@ class ServerLogTest {
     private static String location(Path logFile, String... ctlOptions) {
         return new ServerLog(logFile, List.of(ctlOptions)).location(DATA);
     }
+
+    @Test
+    void findsRecoveryErrorOnlyIfStartupProcessOfLastRunFailed(@TempDir Path logs) throws IOException {
+        Path file = logs.resolve("server.log");
+        ServerLog log = new ServerLog(file, List.of());
+        String failed = "[7] PANIC:  invalid page\n[5] LOG:  startup process (PID 7) was terminated by signal 6\n";
+
+        Files.writeString(file, failed);
+        assertThat(log.recoveryError(logs)).contains("invalid page");
+        Files.writeString(file, failed.replace("signal 6", "signal 9"));
+        assertThat(log.recoveryError(logs)).isEmpty();
+        Files.writeString(file, failed + "[9] LOG:  starting PostgreSQL 15.1\n[11] FATAL:  too many clients\n");
+        assertThat(log.recoveryError(logs)).isEmpty();
+    }
 }

@@ -219,6 +219,30 @@ class BusyRejoinTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void standbyFollowsAfterReplayBacklogThatOutlastsTimeout(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode first = cluster.primary(1);
+            first.server.execute("CREATE TABLE t ()");
+            TestNode second = cluster.standby(2);
+            TestNode slow = cluster.standby(3, "recovery_min_apply_delay = 12s", "standby_follow_timeout = 4");
+            second.server.execute("ALTER SYSTEM SET wal_keep_size = '16MB'");
+            second.server.execute("SELECT pg_reload_conf()");
+            awaitValue(slow, "SHOW recovery_min_apply_delay", "12s");
+            await("a backlog of commits").atMost(TIMEOUT).until(() -> {
+                first.server.execute("INSERT INTO t DEFAULT VALUES");
+                return slow.server.query("SELECT count(*) > 0 FROM t").equals("t");
+            });
+            divergeAndFailOver(cluster, first, second, "CREATE TABLE lost ()");
+            writeSegments(second, 4);
+            second.server.execute("CHECKPOINT");
+
+            awaitReplication(second, slow);
+            assertThat(slow.log()).doesNotContain("Failed to follow", "Cloning this node again");
+        }
+    }
+
     /// Loses the primary's host after it has run `unreplicated`.
     private static void divergeAndFailOver(
             TestCluster cluster, TestNode primary, TestNode successor, String unreplicated) {
