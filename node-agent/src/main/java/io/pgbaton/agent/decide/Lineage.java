@@ -98,7 +98,9 @@ public record Lineage(
             List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs, boolean trusting) {
         Optional<ClusterView.Opened> conflict = conflict(known, theirs::has);
         if (conflict.isPresent()) {
-            return new Comparison.Different(conflict.get());
+            return mayBeInherited(conflict.get().timeline(), known, ours, theirs)
+                    ? new Comparison.Undetermined(conflict.get(), true)
+                    : new Comparison.Different(conflict.get());
         }
         Timeline current = ours.current();
         if (!theirs.has(current) || (trusting && isAccounted(current))) {
@@ -110,6 +112,18 @@ public record Lineage(
         boolean differs =
                 begin.isPresent() && theirs.beginOf(current).isPresent() && !begin.equals(theirs.beginOf(current));
         return differs ? undetermined.resolve(false) : undetermined;
+    }
+
+    /// The view does not record the timeline of a promotion that crashed, but the next primary may have streamed it.
+    private static boolean mayBeInherited(
+            Timeline local, List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs) {
+        Lsn theirEnd = theirs.ends().get(local);
+        return local.equals(ours.current())
+                && known.stream().noneMatch(entry -> entry.timeline().equals(local))
+                && ours.beginOf(local).equals(theirs.beginOf(local))
+                && ours.beginOf(local)
+                        .filter(begin -> theirEnd != null && theirEnd.compareTo(begin) > 0)
+                        .isPresent();
     }
 
     private ClusterView.Opened openingOf(Timeline timeline) {

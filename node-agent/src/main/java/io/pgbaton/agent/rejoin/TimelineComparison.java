@@ -171,7 +171,8 @@ final class TimelineComparison {
             return Optional.of(relation);
         }
         var source = replicationSettings.conninfoOf(view, view.primary().orElse(target.upstream()));
-        return scope.call(() -> walComparison.matches(source, remote, local.timeline(), local.furthest()))
+        Lsn end = new LocalWalEnd(server).read(local, local.furthest());
+        return scope.call(() -> walComparison.matches(source, remote, local.timeline(), end))
                 .map(same -> undetermined.resolve(same.orElse(!undetermined.unexplained())));
     }
 }

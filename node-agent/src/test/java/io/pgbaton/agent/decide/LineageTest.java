@@ -53,7 +53,6 @@ class LineageTest {
     @Test
     void r4SameNumberFromAnotherTermIsDifferentTimeline() {
         assertThat(kinship(promoted(2, 5), opened(2, 6))).isEqualTo(other(2, 5));
-        assertThat(kinship(promoted(2, 5), opened(3, 6))).isEqualTo(other(2, 5));
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 6)), Optional.empty()))
                 .isTrue();
     }
@@ -86,6 +85,22 @@ class LineageTest {
         assertThat(kinship(promoted(2, 5), opened(2, 5), opened(3, 6))).isEqualTo(SAME);
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 5), opened(3, 6)), Optional.of(new Timeline(2))))
                 .isFalse();
+    }
+
+    @Test
+    void r4ComparesWalOfCrashedPromotionThatNextPrimaryMayHaveStreamed() {
+        assertThat(kinship(promoted(2, 5), opened(3, 6)))
+                .isEqualTo(new Lineage.Comparison.Undetermined(opened(2, 5), true));
+
+        for (String theirs : List.of("1\t0/4000000\tno\n2\t0/6000000\tno\n", "1\t0/5000000\tno\n2\t0/5000000\tno\n")) {
+            assertThat(promoted(2, 5)
+                            .compare(
+                                    List.of(opened(3, 6)),
+                                    history(2, "0/5000000"),
+                                    TimelineHistory.parse(new Timeline(3), theirs),
+                                    true))
+                    .isEqualTo(other(2, 5));
+        }
     }
 
     @Test
