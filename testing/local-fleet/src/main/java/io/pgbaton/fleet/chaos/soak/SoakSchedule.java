@@ -127,9 +127,9 @@ final class SoakSchedule {
         add(SoakAction.KILL_POSTMASTER, Target.PRIMARY, 0);
         add(SoakAction.AWAIT_SUCCESSOR_OF, Target.PRIMARY, FAILOVER_MILLIS);
         add(SoakAction.ACKNOWLEDGE, Target.CLUSTER);
-        add(pick(OUTAGES), Target.LATEST_PRIMARY);
-        addRandomFaults(2);
+        add(pick(OUTAGES), Target.LATEST_PRIMARY, 0);
         add(SoakAction.AWAIT_SUCCESSOR_OF, Target.LATEST_PRIMARY, FAILOVER_MILLIS);
+        addRandomFaults(2);
     }
 
     private void randomRound() {
