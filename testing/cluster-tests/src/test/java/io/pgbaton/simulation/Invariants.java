@@ -1,8 +1,11 @@
 package io.pgbaton.simulation;
 
+import io.pgbaton.agent.decide.PromotionStep;
+import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
@@ -37,6 +40,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     private final Map<NodeId, Tail> rescue = new HashMap<>();
     private final Map<NodeId, PromoteCall> promoteCalls = new HashMap<>();
     private final LostCommits losses = new LostCommits(SimulationSettings.MAXIMUM_LAG);
+    private final WastedWork waste = new WastedWork();
     private final Supplier<ClusterView> view;
     private final Deque<String> traceLines = new ArrayDeque<>();
     private final long guardMargin;
@@ -86,6 +90,21 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     /// Returns the number of promotions that lost commits.
     public long lossyPromotions() {
         return losses.lossy();
+    }
+
+    /// Returns how often an agent chose to clone a standby again.
+    public long clones() {
+        return waste.clones();
+    }
+
+    void decided(Decision.ViewChanged changed) {
+        waste.decided(changed);
+    }
+
+    @Override
+    public void repairing(SimulatedPostgres standby, SimulatedPostgres primary, Repair repair) {
+        trace("agent " + standby.node(), "repair: " + repair);
+        waste.repairing(standby, primary, repair);
     }
 
     public List<String> traceLines() {
@@ -154,6 +173,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     public void step(NodeId node, Object detail) {
         if (tracing) {
             trace("agent " + node, detail.toString());
+        }
+        if (detail instanceof PromotionStep.Abandon abandon && view.get().isPrimary(node)) {
+            waste.abandoning(hostOf(node).server(), abandon);
         }
         stepHook.accept(node, detail);
     }

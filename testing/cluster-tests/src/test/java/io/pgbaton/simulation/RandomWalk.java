@@ -1,6 +1,7 @@
 package io.pgbaton.simulation;
 
 import io.pgbaton.failover.decide.state.SynchronousRules;
+import io.pgbaton.simulation.faults.BusyDatabase;
 import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
@@ -8,7 +9,6 @@ import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class RandomWalk {
             long promotions,
             long lostCommits,
             long lossyPromotions,
-            Map<Fault, Integer> faults,
+            Map<String, Integer> faults,
             List<String> trace) {
         public boolean passed() {
             return violation.isEmpty();
@@ -76,6 +76,9 @@ public final class RandomWalk {
             }
             faults.end();
             recover(cluster);
+            if (drill.isEmpty() && seed % 7 >= 2) {
+                load(cluster, faults, shape);
+            }
             // the operator waits for the response to each request, which a loss of Kafka's data would discard
             if (drill.isEmpty() && seed % 7 < 3 && !enabled.contains(Fault.KAFKA_DATA_LOST)) {
                 operate(cluster, faults, shape);
@@ -93,7 +96,7 @@ public final class RandomWalk {
                 cluster.invariants().promotions(),
                 cluster.invariants().lostCommits(),
                 cluster.invariants().lossyPromotions(),
-                faults.injected().isEmpty() ? Map.of() : new EnumMap<>(faults.injected()),
+                Map.copyOf(faults.injected()),
                 cluster.invariants().traceLines());
     }
 
@@ -137,7 +140,25 @@ public final class RandomWalk {
         return enabledFaults.contains(Fault.KAFKA_DATA_LOST) ? Set.of(Fault.STATE_LOST, Fault.STATE_OLDER) : Set.of();
     }
 
-    /// A second round of faults, during which an operator restarts, restores, upgrades and removes the cluster.
+    /// Another round of faults, under a bulk load.
+    private static void load(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        BusyDatabase database = new BusyDatabase(cluster, faults);
+        awaitSynchronousSet(cluster);
+        database.start();
+        Runnable turn = () -> {
+            if (shape.percent(60)) {
+                database.injectOne();
+            } else {
+                faults.injectOne();
+            }
+        };
+        injectFaults(cluster, turn, shape);
+        faults.end();
+        recover(cluster);
+        database.stop();
+    }
+
+    /// Another round of faults, during which an operator restarts, restores, upgrades and removes the cluster.
     private static void operate(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
         Operator operator = new Operator(cluster);
         Runnable turn = () -> {

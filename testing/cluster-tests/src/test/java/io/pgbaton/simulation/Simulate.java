@@ -1,17 +1,16 @@
 package io.pgbaton.simulation;
 
 import io.pgbaton.simulation.faults.Drill;
-import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.MutationCase;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// The program behind `./bench simulate`. It runs random walks, or measures how quickly each missing rule is
 /// detected.
@@ -100,7 +99,7 @@ public final class Simulate {
 
     private static final class Totals {
         private final long startNanos = System.nanoTime();
-        private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
+        private final Map<String, Integer> faults = new TreeMap<>();
         private long walks;
         private long failed;
         private long events;

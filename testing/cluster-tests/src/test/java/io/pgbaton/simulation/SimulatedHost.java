@@ -79,7 +79,7 @@ public final class SimulatedHost {
     public void powerOff() {
         powered = false;
         programs().forEach(Program::kill);
-        components.server().kill();
+        components.server().losePower();
     }
 
     /// Powers the host off until [#release], even if a fault ends that would boot it.

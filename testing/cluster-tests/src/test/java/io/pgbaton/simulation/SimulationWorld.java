@@ -143,7 +143,13 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
             generation = more.generation();
             logged = logged.markedLost();
         }
-        filter.of(more).forEach(decision -> logged = logged.read(mutations.asRead(decision, logged.view())));
+        for (Decision decision : filter.of(more)) {
+            logged = logged.read(mutations.asRead(decision, logged.view()));
+            if (decision instanceof Decision.ViewChanged changed
+                    && changed.view().equals(logged.view())) {
+                invariants.decided(changed);
+            }
+        }
         loggedTo = more.next();
         return logged;
     }
@@ -185,6 +191,6 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
                         && network.carries(host.address(), address(upstream.node())))
                 .filter(host -> host.server().program().isRunning())
                 .filter(host -> upstream.files().wal.contains(host.server().files().wal))
-                .forEach(host -> host.server().files().wal = upstream.files().wal);
+                .forEach(host -> host.server().receiver().receiveRest(upstream.files().wal));
     }
 }

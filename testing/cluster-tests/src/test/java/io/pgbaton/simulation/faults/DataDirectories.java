@@ -26,11 +26,7 @@ public record DataDirectories(SimulatedCluster cluster) {
         Wal target = archive.wal.until(archive.wal.end() - DISCARDED_BYTES);
         replace(host, files -> {
             files.replaceWith(archive);
-            files.wal = target;
-            files.target = target;
-            files.timeline = target.timeline();
-            files.history.keySet().removeIf(timeline -> timeline.value() >= target.timeline());
-            files.keptFrom = Math.min(files.keptFrom, target.end());
+            files.recoverTo(target);
         });
     }
 

@@ -320,7 +320,15 @@ public enum Drill {
     LOST_AFTER_EVACUATION((cluster, _) -> new OperationDrills(cluster).lostAfterEvacuation()),
     SITE_SWITCHED((cluster, _) -> new OperationDrills(cluster).siteSwitched()),
     SITE_CUT_OFF((cluster, _) -> new OperationDrills(cluster).siteCutOff()),
-    SITE_LOST((cluster, _) -> new OperationDrills(cluster).siteLost());
+    SITE_LOST((cluster, _) -> new OperationDrills(cluster).siteLost()),
+    CONFIRMER_RESTARTS((cluster, _) -> new BusyDrills(cluster).confirmerRestarts()),
+    BEST_STANDBY_RECOVERS((cluster, _) -> new BusyDrills(cluster).bestStandbyRecovers()),
+    LONG_REPLAY((cluster, _) -> new BusyDrills(cluster).longReplay()),
+    LONG_TAIL((cluster, _) -> new BusyDrills(cluster).longTail()),
+    LONG_CHECKPOINT((cluster, _) -> new BusyDrills(cluster).longCheckpoint()),
+    LOST_INSIDE_RECORD((cluster, _) -> new BusyDrills(cluster).lostInsideRecord()),
+    REWIND_UNDER_LOAD((cluster, _) -> new BusyDrills(cluster).rewindUnderLoad()),
+    REWIND_WITHOUT_WAL((cluster, _) -> new BusyDrills(cluster).rewindWithoutWal());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

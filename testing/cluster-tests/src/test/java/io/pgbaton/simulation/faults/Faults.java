@@ -12,10 +12,10 @@ import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.service.SimulatedService;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Injects faults and reverts each after its duration, or all of them when the faults end.
 public final class Faults {
@@ -29,7 +29,7 @@ public final class Faults {
     private final SimulatedCluster cluster;
     private final SeededRandom chance;
     private final Set<Fault> allowed;
-    private final Map<Fault, Integer> injected = new EnumMap<>(Fault.class);
+    private final Map<String, Integer> injected = new TreeMap<>();
     private final List<Runnable> reverts = new ArrayList<>();
 
     public Faults(SimulatedCluster cluster, Collection<Fault> allowed) {
@@ -48,7 +48,11 @@ public final class Faults {
         return List.copyOf(all);
     }
 
-    public Map<Fault, Integer> injected() {
+    void count(Enum<?> kind) {
+        injected.merge(kind.name(), 1, Integer::sum);
+    }
+
+    public Map<String, Integer> injected() {
         return injected;
     }
 
@@ -62,7 +66,7 @@ public final class Faults {
                 chance.percent(50) ? cluster.view().primary().map(cluster::host).orElseGet(this::anyHost) : anyHost();
         SimulatedService service = chance.of(cluster.services().members());
         if (allowed.contains(fault)) {
-            injected.merge(fault, 1, Integer::sum);
+            count(fault);
             inject(fault, host, service);
         }
     }
@@ -153,8 +157,8 @@ public final class Faults {
                 undo(time, () -> stopped[0] = true);
             }
             case REPLAY_BLOCKED -> {
-                host.server().blockReplay(true);
-                undo(time, () -> host.server().blockReplay(false));
+                host.server().replay().block(true);
+                undo(time, () -> host.server().replay().block(false));
             }
             case WITNESS_LOST -> correlated().loseWitness(time);
             case ZONE_LOST -> correlated().loseZone(host, service, time);
@@ -353,7 +357,7 @@ public final class Faults {
         }
     }
 
-    private void cut(String from, String to, long time) {
+    void cut(String from, String to, long time) {
         cluster.network().cut(from, to);
         undo(time, () -> cluster.network().restore(from, to));
     }

@@ -121,6 +121,20 @@ public enum Mutation {
     EVACUATION_IGNORED,
     /// P5: the nodes of the standby site are ordinary standbys.
     SITE_IGNORED,
+    /// F4a: a standby responds to an election with the position that its server reports.
+    WAL_FILES_NOT_READ,
+    /// F4, F9: heartbeats report no progress, so the failover service's timeouts are fixed.
+    PROGRESS_NOT_REPORTED,
+    /// F9: the agent's timeout counts from the call of `pg_promote`.
+    FIXED_PROMOTE_TIMEOUT,
+    /// F5a: the timeout applies to the whole copy of the WAL tail.
+    FIXED_TAIL_TIMEOUT,
+    /// R2: an incomplete record beyond the fork counts as a divergence.
+    PARTIAL_RECORD_DIVERGES,
+    /// R2: a server whose recovery needs recycled WAL is not repaired.
+    STUCK_START_IGNORED,
+    /// R3: no WAL is retained for absent nodes.
+    NO_RETENTION,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -1,5 +1,6 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
@@ -60,6 +61,9 @@ public record AgentEnvironment(Self self, Host host, World world) {
 
         /// A heartbeat of a writable server with this position has been stored.
         void positionReported(NodeId node, long position);
+
+        /// A repair was chosen for `standby` after a comparison with `primary`.
+        void repairing(SimulatedPostgres standby, SimulatedPostgres primary, Repair repair);
 
         /// A step was chosen and is executed next.
         void step(NodeId node, Object step);

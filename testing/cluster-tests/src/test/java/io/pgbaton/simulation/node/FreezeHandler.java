@@ -1,19 +1,20 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.simulation.faults.Mutation;
-import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Responds to an election as [FreezeReply] decides (rules F3, F4).
@@ -29,6 +30,7 @@ final class FreezeHandler {
     private final SimulatedPostgres server;
     private long answered;
     private int session = -1;
+    private int scanned = -1;
 
     FreezeHandler(AgentEnvironment env, SimulatedAgent agent, MoveExecutor executor, Program program) {
         this.env = env;
@@ -112,7 +114,21 @@ final class FreezeHandler {
         if (server.isUp()) {
             server.follow(null);
         }
-        program.after(env.world().chance().millis(1, 30), () -> answer(move));
+        program.after(env.world().chance().millis(1, 30), () -> scan(move));
+    }
+
+    /// Rule F4a: reads the WAL beyond the position that the server reports, once per run of the server.
+    private void scan(Move.Freeze move) {
+        int incarnation = server.program().incarnation();
+        long known = WalEnd.lowerBound(server.reportedWal(), null).furthest().bytes();
+        long bytes = scanned == incarnation ? 0 : server.files().wal.end() - known;
+        executor.work().run(WorkProgress.Activity.WAL_SCAN, bytes, server::isUp, _ -> {
+            scanned = incarnation;
+            answer(move);
+        });
+        if (executor.work().isRunning()) {
+            agent.beat();
+        }
     }
 
     private void answer(Move.Freeze move) {
@@ -137,15 +153,11 @@ final class FreezeHandler {
 
     /// Reports a blocked replay, which ranks the node last among those with equal WAL.
     private FreezeAnswer.Position position() {
-        FreezeAnswer.Position end = position(server.files());
-        return server.isReplayBlocked()
-                ? new FreezeAnswer.Position(
-                        end.timeline(), end.flushed(), new Lsn(0), "a query conflicts with recovery")
-                : end;
-    }
-
-    static FreezeAnswer.Position position(DataFiles files) {
-        Lsn end = new Lsn(files.wal.end());
-        return new FreezeAnswer.Position(new Timeline(files.timeline), end, end);
+        String blockedBy = server.replay().isBlocked() ? "a query conflicts with recovery" : null;
+        if (env.world().mutations().has(Mutation.WAL_FILES_NOT_READ)) {
+            return WalEnd.lowerBound(server.reportedWal(), blockedBy);
+        }
+        Lsn inFiles = new Lsn(server.files().wal.end());
+        return WalEnd.of(server.reportedWal(), blockedBy, Optional.of(inFiles)).orElseThrow();
     }
 }

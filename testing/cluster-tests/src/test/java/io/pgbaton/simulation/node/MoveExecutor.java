@@ -4,9 +4,12 @@ import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.contracts.request.ServiceAction;
+import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
@@ -18,6 +21,7 @@ final class MoveExecutor {
     private static final long MILLION = 1_000_000L;
     private static final long CHECK_INTERVAL = 250 * MILLION;
     private static final long RETRY_DELAY = 500 * MILLION;
+    private static final long CHECKPOINT_BYTES = SimulationSettings.MAXIMUM_LAG;
 
     private final AgentEnvironment env;
     private final SimulatedAgent agent;
@@ -28,6 +32,8 @@ final class MoveExecutor {
     private final SimulatedRejoiner rejoiner;
     private final SynchronousSetUpdater commits;
     private final SimulatedLineage lineage;
+    private final SimulatedWork work;
+    private final SimulatedRetention retention;
     private boolean busy = true;
     private boolean wakeRequested;
     private boolean resumed;
@@ -41,6 +47,8 @@ final class MoveExecutor {
         this.agent = agent;
         this.program = program;
         this.server = env.host().server();
+        this.work = new SimulatedWork(env, program);
+        this.retention = new SimulatedRetention(env);
         this.freezeHandler = new FreezeHandler(env, agent, this, program);
         this.lineage = new SimulatedLineage(env, agent);
         this.promoter = new SimulatedPromoter(env, agent, this, program);
@@ -120,6 +128,7 @@ final class MoveExecutor {
         if (agent.isCaughtUp() && !server.files().isRebuildIncomplete && server.hasPostmaster()) {
             server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
+        retention.maintain(agent.log().view());
         Move move = env.world().mutations().nextMove(situation());
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
@@ -192,7 +201,7 @@ final class MoveExecutor {
     private void execute(Move move) {
         switch (move) {
             case Move.Stay _, Move.Refuse _ -> done();
-            case Move.Fence fence -> fence(fence);
+            case Move.Fence fence -> checkpointAndFence(fence);
             case Move.Start start -> rejoiner.start(start.source(), this::done, this::failed);
             case Move.Stop _ -> {
                 server.stopCleanly();
@@ -245,6 +254,10 @@ final class MoveExecutor {
         return commits;
     }
 
+    SimulatedWork work() {
+        return work;
+    }
+
     SimulatedLineage lineage() {
         return lineage;
     }
@@ -252,6 +265,22 @@ final class MoveExecutor {
     private void reportAndFinish() {
         agent.beat();
         done();
+    }
+
+    /// The primary stays writable during the checkpoint before a switchover.
+    private void checkpointAndFence(Move.Fence fence) {
+        long bytes = fence.how() == Move.ShutdownMode.CLEAN ? CHECKPOINT_BYTES : 0;
+        work.run(
+                WorkProgress.Activity.CHECKPOINT,
+                bytes,
+                () -> server.isWritable() && agent.log().view().phase() instanceof Phase.Stopping,
+                complete -> {
+                    if (complete || agent.log().view().phase() instanceof Phase.Stopping) {
+                        fence(fence);
+                    } else {
+                        failed();
+                    }
+                });
     }
 
     private void fence(Move.Fence fence) {

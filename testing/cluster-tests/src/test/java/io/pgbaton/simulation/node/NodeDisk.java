@@ -8,6 +8,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
+import io.pgbaton.simulation.postgres.SimulatedReplay;
 import org.jspecify.annotations.Nullable;
 
 /// An agent's state directory and configuration, which survive any crash. Each field changes atomically, as with a
@@ -44,6 +45,8 @@ public final class NodeDisk {
     public int bootCount;
     /// How long a write and its fsync take.
     public long writeLatency = MILLION;
+    /// The speed of a WAL scan, a WAL tail copy and a checkpoint.
+    public long bytesPerSecond = SimulatedReplay.INSTANT;
     /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 

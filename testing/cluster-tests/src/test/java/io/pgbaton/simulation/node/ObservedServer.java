@@ -1,13 +1,12 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import java.util.List;
@@ -16,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The agent's latest observation of its server.
 record ObservedServer(
-        ServerState state, Role role, @Nullable NodeId upstream, boolean streams, long detachedMillis, long lsn) {
+        ServerState state,
+        Role role,
+        @Nullable NodeId upstream,
+        boolean streams,
+        long detachedMillis,
+        Heartbeat.@Nullable Wal wal) {
 
     private static final long MILLION = 1_000_000;
     /// A simulated primary lists every name. Each standby reports for itself whether it streams.
@@ -26,17 +30,21 @@ record ObservedServer(
     static ObservedServer of(SimulatedPostgres server, boolean hung, boolean rebuilding) {
         DataFiles files = server.files();
         if (rebuilding) {
-            return new ObservedServer(ServerState.REBUILDING, files.role, null, false, 0, 0);
+            return new ObservedServer(ServerState.REBUILDING, files.role, null, false, 0, null);
         }
         if (!server.hasPostmaster()) {
             boolean clean = files.clean && !server.hasProcesses();
-            return new ObservedServer(clean ? ServerState.STOPPED : ServerState.CRASHED, files.role, null, false, 0, 0);
+            return new ObservedServer(
+                    clean ? ServerState.STOPPED : ServerState.CRASHED, files.role, null, false, 0, null);
         }
         if (hung) {
-            return new ObservedServer(ServerState.HUNG, files.role, null, false, 0, 0);
+            return new ObservedServer(ServerState.HUNG, files.role, null, false, 0, null);
         }
         if (server.isStarting()) {
-            return new ObservedServer(ServerState.STARTING, files.role, null, false, 0, 0);
+            long waiting = files.lacksWal() && server.replay().isRunning()
+                    ? server.replay().idleNanos() / MILLION
+                    : 0;
+            return new ObservedServer(ServerState.STARTING, files.role, null, false, waiting, null);
         }
         return new ObservedServer(
                 ServerState.RUNNING,
@@ -44,7 +52,7 @@ record ObservedServer(
                 server.inRecovery() ? files.upstream : null,
                 server.receiver().streams(),
                 server.receiver().detachedNanos() / MILLION,
-                files.wal.end());
+                server.reportedWal());
     }
 
     boolean runsAs(Role expected) {
@@ -65,19 +73,13 @@ record ObservedServer(
     }
 
     /// `last` is the last WAL position that this run of the agent read from the server.
-    Heartbeat.Server toHeartbeat(DataFiles files, Heartbeat.@Nullable Wal last) {
+    Heartbeat.Server toHeartbeat(DataFiles files, Heartbeat.@Nullable Wal last, @Nullable WorkProgress progress) {
         if (state != ServerState.RUNNING) {
-            return new Heartbeat.Server(state, null, files.system, last, null);
+            return new Heartbeat.Server(state, null, files.system, last, null, null, null, progress);
         }
-        Lsn at = new Lsn(lsn);
-        Timeline timeline = new Timeline(files.timeline);
-        boolean primary = role == Role.PRIMARY;
-        Heartbeat.Wal wal = primary
-                ? new Heartbeat.Wal(timeline, at, at, null, null)
-                : new Heartbeat.Wal(timeline, null, at, at, at);
-        Heartbeat.Replication replication = primary
+        Heartbeat.Replication replication = role == Role.PRIMARY
                 ? new Heartbeat.Replication(null, null, null, null, ALL_STANDBYS)
                 : new Heartbeat.Replication(upstream, streams ? "streaming" : null, 0L, 0L, List.of());
-        return new Heartbeat.Server(state, role, files.system, wal, replication);
+        return new Heartbeat.Server(state, role, files.system, wal, replication, null, null, progress);
     }
 }

@@ -307,8 +307,10 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     private Heartbeat compose(Run current) {
         NodeState standing = standing();
         Term fenced = current.executor.releasedEarly(standing);
-        Heartbeat.Server server =
-                current.observed.toHeartbeat(env.host().server().files(), current.wal);
+        Heartbeat.Server server = current.observed.toHeartbeat(
+                env.host().server().files(),
+                current.wal,
+                current.executor.work().progress());
         long interval = env.world().mutations().has(Mutation.SLOW_STANDBYS) && server.role() == Role.STANDBY
                 ? 2_000
                 : new HeartbeatPace(env.self().rules()).interval(server, current.lease.grants(), current.lease.now());

@@ -2,6 +2,9 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.WorkProgress;
+import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.postgres.Wal;
 import io.pgbaton.simulation.runtime.Program;
@@ -42,7 +45,7 @@ final class SimulatedPromoter {
         private final Decision.Promote command;
         private final int session;
         private long deadline;
-        private boolean fetched;
+        private boolean responded;
         private PromotionStep.Progress progress = PromotionStep.Progress.NONE;
 
         Attempt(Decision.Promote command, int session, long deadline) {
@@ -57,6 +60,11 @@ final class SimulatedPromoter {
             if (!connected && !progress.called()) {
                 executor.failed();
                 return;
+            }
+            if (progress.called() && !env.world().mutations().has(Mutation.FIXED_PROMOTE_TIMEOUT)) {
+                // rule F9: the timeout counts from the last progress of replay
+                deadline = Math.max(
+                        deadline, program.clock().nanos() - server.replay().idleNanos() + PROMOTE_TIMEOUT);
             }
             progress = progress.withObservation(
                     writable, !connected || program.clock().nanos() > deadline);
@@ -151,7 +159,12 @@ final class SimulatedPromoter {
 
         /// Rule F5a: the old primary's agent serves the WAL from disk, whether or not its server runs.
         private void fetch(Decision.Tail tail) {
-            program.after(tail.timeoutMillis() * MILLION, () -> finishFetch(false));
+            program.after(tail.timeoutMillis() * MILLION, () -> {
+                if (!responded) {
+                    responded = true;
+                    finishFetch(false);
+                }
+            });
             String peerAddress = env.world().peers().address(tail.from());
             env.world().network().stream(env.host().address(), peerAddress, () -> {
                 SimulatedAgent old = env.world().peers().agent(tail.from());
@@ -160,31 +173,56 @@ final class SimulatedPromoter {
                     return;
                 }
                 Wal log = lost.files().wal;
-                env.world().network().stream(peerAddress, env.host().address(), program.callback(() -> append(log)));
+                env.world().network().stream(
+                        peerAddress, env.host().address(), program.callback(() -> download(tail, log)));
             });
         }
 
-        private void append(Wal log) {
-            if (fetched) {
+        /// The download continues for as long as the old primary's agent delivers.
+        private void download(Decision.Tail tail, Wal log) {
+            if (responded) {
                 return;
             }
-            boolean complete = false;
-            Wal own = server.files().wal;
-            if (server.inRecovery() && log.contains(own) && log.timeline() == own.timeline()) {
-                server.files().wal = log;
-                env.world().observer().rescued(env.self().node(), command.term(), log);
-                complete = true;
-            }
-            finishFetch(complete);
+            responded = true;
+            long limit = env.world().mutations().has(Mutation.FIXED_TAIL_TIMEOUT)
+                    ? program.clock().nanos() + tail.timeoutMillis() * MILLION
+                    : Long.MAX_VALUE;
+            executor.work()
+                    .run(
+                            WorkProgress.Activity.WAL_TAIL,
+                            log.end() - server.files().written(),
+                            () -> delivers(tail.from())
+                                    && program.clock().nanos() < limit
+                                    && !agent.log().supersedes(command.term()),
+                            complete -> finishFetch(complete && append(log)));
         }
 
-        /// Continues when the tail has arrived or the fetch has timed out.
-        private void finishFetch(boolean complete) {
-            if (!fetched) {
-                fetched = true;
-                progress = progress.withTail(complete);
-                step();
+        private boolean delivers(NodeId source) {
+            SimulatedAgent old = env.world().peers().agent(source);
+            return old != null
+                    && old.program().isRunning()
+                    && env.world()
+                            .network()
+                            .carries(
+                                    env.world().peers().address(source),
+                                    env.host().address());
+        }
+
+        private boolean append(Wal log) {
+            Wal own = server.files().wal;
+            boolean fits = server.inRecovery() && log.contains(own) && log.timeline() == own.timeline();
+            if (fits) {
+                server.appendTail(log);
+                env.world().observer().rescued(env.self().node(), command.term(), log);
             }
+            return fits;
+        }
+
+        /// Continues when the tail has arrived or the fetch has failed.
+        private void finishFetch(boolean complete) {
+            progress = progress.withTail(complete);
+            deadline = program.clock().nanos() + CLAIM_TIMEOUT;
+            step();
         }
     }
 }

@@ -6,11 +6,14 @@ import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.Optional;
@@ -96,6 +99,11 @@ final class SimulatedRejoiner {
         long interruptions = agent.interruptions();
         if (server.files().isRebuildIncomplete) {
             source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
+        } else if (server.isStarting()
+                && server.files().lacksWal()
+                && !env.world().mutations().has(Mutation.STUCK_START_IGNORED)) {
+            StandbyDiagnosis stuck = new StandbyDiagnosis.Lost("WAL recycled", "recovery needs recycled WAL");
+            source(upstream, interruptions, source -> applyRemedy(stuck, new Target(upstream, source, interruptions)));
         } else if (server.isUp()) {
             reattach(upstream, interruptions, false);
         } else {
@@ -123,9 +131,13 @@ final class SimulatedRejoiner {
     private record Target(NodeId upstream, SimulatedPostgres source, long interruptions) {}
 
     private StandbyDiagnosis diagnose(NodeId upstream, SimulatedPostgres source) {
-        FreezeAnswer.Position own = FreezeHandler.position(server.files());
+        FreezeAnswer.Position own = WalEnd.lowerBound(server.reportedWal(), null);
+        // rule R2: only complete records count
+        Lsn end = env.world().mutations().has(Mutation.PARTIAL_RECORD_DIVERGES)
+                ? own.furthest()
+                : new Lsn(server.files().wal.end());
         Optional<TimelineHistory.Divergence> divergence =
-                SimulatedLineage.history(source.files()).divergence(own.timeline(), own.furthest());
+                SimulatedLineage.history(source.files()).divergence(own.timeline(), end);
         if (divergence.isPresent()) {
             return new StandbyDiagnosis.Diverged(divergence.get(), own.timeline());
         }
@@ -138,7 +150,10 @@ final class SimulatedRejoiner {
     private void applyRemedy(StandbyDiagnosis finding, Target target) {
         boolean recently = agent.log().view().term().equals(clonedUnder);
         long since = recently ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
-        switch (RepairPolicy.next(finding, env.host().disk().tried, new RepairPolicy.Options(true, "data", since))) {
+        Repair repair =
+                RepairPolicy.next(finding, env.host().disk().tried, new RepairPolicy.Options(true, "data", since));
+        env.world().observer().repairing(server, target.source(), repair);
+        switch (repair) {
             case Repair.Follow _ -> attach(target.upstream(), target.interruptions());
             case Repair.FollowPrimaryFirst(NodeId primary, String _) -> attach(primary, target.interruptions());
             case Repair.Rewind _ -> {
@@ -155,7 +170,7 @@ final class SimulatedRejoiner {
     /// A rewind that found nothing to do has changed nothing, so the result is checked.
     private void rewind(Target target) {
         if (!env.host().disk().noOpRewind) {
-            rebuild(target.upstream(), target.source(), target.interruptions());
+            replaceFiles(target, server.files()::rewindTo);
         } else if (env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
             startAs(
                     new Move.From(target.upstream()),
@@ -210,6 +225,9 @@ final class SimulatedRejoiner {
     }
 
     private void stopped(Runnable then) {
+        if (server.isStarting() && server.program().isRunning()) {
+            server.kill();
+        }
         server.stopCleanly();
         program.after(env.world().chance().millis(20, 200), () -> {
             if (server.hasProcesses()) {
@@ -220,10 +238,19 @@ final class SimulatedRejoiner {
         });
     }
 
-    /// Runs `pg_rewind`, or a base backup where a rewind would find nothing to do (rule R4). The data directory is
-    /// incomplete in the meantime.
     private void rebuild(NodeId upstream, SimulatedPostgres source, long interruptions) {
-        if (server.hasProcesses()) {
+        replaceFiles(new Target(upstream, source, interruptions), files -> {
+            server.files().replaceWith(files);
+            env.host().disk().tried = env.host().disk().tried.withClone();
+            clonedUnder = agent.log().view().term();
+            clonedAt = program.clock().nanos();
+        });
+    }
+
+    /// Runs `pg_rewind` or a base backup. The data directory is incomplete in the meantime.
+    private void replaceFiles(Target target, Consumer<DataFiles> copy) {
+        SimulatedPostgres source = target.source();
+        if (server.hasProcesses() || env.host().disk().full) {
             executor.failed();
             return;
         }
@@ -236,11 +263,12 @@ final class SimulatedRejoiner {
                 executor.failed();
                 return;
             }
-            server.files().replaceWith(source.files());
-            env.host().disk().tried = env.host().disk().tried.withClone();
-            clonedUnder = agent.log().view().term();
-            clonedAt = program.clock().nanos();
-            startAs(new Move.From(upstream), () -> attach(upstream, interruptions), executor::failed);
+            source.files().flush();
+            copy.accept(source.files());
+            startAs(
+                    new Move.From(target.upstream()),
+                    () -> attach(target.upstream(), target.interruptions()),
+                    executor::failed);
         });
     }
 
@@ -263,7 +291,7 @@ final class SimulatedRejoiner {
                 agent.beat();
                 executor.done();
             });
-        } else if (program.clock().nanos() > deadline) {
+        } else if (program.clock().nanos() > deadline && server.replay().advancingNanos() == 0) {
             executor.failed();
         } else {
             program.after(POLL, () -> awaitAttached(interruptions, deadline));

@@ -16,7 +16,22 @@ public final class DataFiles {
 
     public static final SystemId SYSTEM = new SystemId("7400000000000000001");
 
+    /// The sizes are scaled down with the lag limit, so that a walk crosses many of these boundaries.
+    static final long PAGE = 8_192;
+
+    static final long SEGMENT = 8 * PAGE;
+    static final long CHECKPOINT_DISTANCE = 4 * SEGMENT;
+
+    /// The last complete record in `pg_wal`.
     public Wal wal;
+    /// The position from which replay begins after a start.
+    long restartpoint;
+    /// The minimum recovery point: the server accepts connections once replay has reached it.
+    long consistentAt;
+
+    private long partialBytes;
+    private long unflushedBytes;
+
     public long timeline = 1;
     /// Where each earlier timeline ended.
     public Map<Timeline, Lsn> history = new LinkedHashMap<>();
@@ -36,11 +51,80 @@ public final class DataFiles {
 
     public DataFiles(Wal wal) {
         this.wal = wal;
+        this.restartpoint = wal.end();
     }
 
-    /// Replaces these files with another server's, as a base backup or `pg_rewind` does.
+    /// Returns the end of the bytes in `pg_wal`, which can be inside a record.
+    public long written() {
+        return wal.end() + partialBytes;
+    }
+
+    /// Returns the end of the bytes that survive a power loss.
+    public long flushed() {
+        return written() - unflushedBytes;
+    }
+
+    /// Makes `pg_wal` contain `log` up to `position`, without syncing the new bytes.
+    void write(Wal log, long position) {
+        long durable = Math.min(flushed(), position);
+        wal = log.until(position);
+        partialBytes = position - wal.end();
+        unflushedBytes = position - durable;
+    }
+
+    /// Makes `pg_wal` contain exactly `log`, durably.
+    void store(Wal log) {
+        wal = log;
+        partialBytes = 0;
+        unflushedBytes = 0;
+    }
+
+    void flush(long position) {
+        unflushedBytes = Math.clamp(written() - position, 0, unflushedBytes);
+    }
+
+    public void flush() {
+        unflushedBytes = 0;
+    }
+
+    /// Records that the data pages reflect the WAL up to `position`. They reach the disk some time later.
+    void applied(long position) {
+        consistentAt = Math.max(consistentAt, position - position % (2 * SEGMENT));
+        restartpoint = Math.max(restartpoint, checkpointBefore(position));
+    }
+
+    private static long checkpointBefore(long position) {
+        return position - position % CHECKPOINT_DISTANCE;
+    }
+
+    /// Whether recovery needs WAL that is not in `pg_wal`, so that it cannot reach a consistent state.
+    public boolean lacksWal() {
+        return restartpoint < keptFrom;
+    }
+
+    /// Runs `pg_rewind`. Recovery then needs the source's WAL from the point of divergence.
+    public void rewindTo(DataFiles source) {
+        long fork = wal.fork(source.wal).end();
+        replaceWith(source);
+        restartpoint = fork;
+    }
+
+    /// Prepares a point-in-time recovery that ends with `record`.
+    public void recoverTo(Wal record) {
+        store(record);
+        target = record;
+        timeline = record.timeline();
+        history.keySet().removeIf(earlier -> earlier.value() >= record.timeline());
+        restartpoint = record.end();
+        consistentAt = record.end();
+        keptFrom = Math.min(keptFrom, record.end());
+    }
+
+    /// Replaces these files with another server's, as a base backup does.
     public void replaceWith(DataFiles other) {
-        wal = other.wal;
+        store(other.wal);
+        restartpoint = wal.end();
+        consistentAt = wal.end();
         timeline = other.timeline;
         history = new LinkedHashMap<>(other.history);
         keptFrom = other.keptFrom;

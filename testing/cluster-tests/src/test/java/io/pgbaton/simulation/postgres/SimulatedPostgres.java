@@ -3,6 +3,7 @@ package io.pgbaton.simulation.postgres;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.simulation.runtime.Program;
 import io.pgbaton.simulation.runtime.SeededRandom;
@@ -14,6 +15,7 @@ public final class SimulatedPostgres {
 
     private static final long MILLION = 1_000_000L;
     private static final long RECORD = 1000;
+    private static final long BULK_RECORD = 5 * RECORD;
     private static final long REPLAY_RETRY = 20 * MILLION;
 
     private final NodeId node;
@@ -23,13 +25,14 @@ public final class SimulatedPostgres {
     private final Listener listener;
     private final SimulatedWalReceiver receiver;
     private final WaitingCommits commits;
+    private final SimulatedReplay replay;
     private boolean diskFull;
-    private boolean replayBlocked;
     private boolean postmaster;
     private boolean started;
     private boolean recovery;
     private boolean promoting;
     private boolean atTarget;
+    private @Nullable Lsn slot;
 
     /// Receives the server's events.
     public interface Listener {
@@ -51,6 +54,7 @@ public final class SimulatedPostgres {
         this.listener = wiring.listener();
         this.receiver = new SimulatedWalReceiver(this, wiring.upstreams(), program, chance);
         this.commits = new WaitingCommits(node, files, program, chance, wiring.listener());
+        this.replay = new SimulatedReplay(this, files, program);
     }
 
     /// The collaborators of a server.
@@ -70,6 +74,19 @@ public final class SimulatedPostgres {
 
     public SimulatedWalReceiver receiver() {
         return receiver;
+    }
+
+    public SimulatedReplay replay() {
+        return replay;
+    }
+
+    /// Returns the positions that the server's SQL functions report.
+    public Heartbeat.Wal reportedWal() {
+        Timeline timeline = new Timeline(files.timeline);
+        return recovery
+                ? new Heartbeat.Wal(
+                        timeline, null, receiver.received(), receiver.received(), new Lsn(replay.position()))
+                : new Heartbeat.Wal(timeline, new Lsn(files.written()), new Lsn(files.flushed()), null, null);
     }
 
     /// Returns the server's synchronous replication state.
@@ -131,11 +148,24 @@ public final class SimulatedPostgres {
         started = false;
         promoting = false;
         atTarget = false;
+        slot = null;
         recovery = files.signal;
         long recovering = files.clean ? chance.millis(60, 250) : chance.millis(100, 900);
         files.clean = false;
-        program.after(recovering, this::accept);
+        files.flush();
+        if (files.role == Role.PRIMARY) {
+            // a primary has no minimum recovery point, so it replays all of its WAL first
+            files.consistentAt = files.wal.end();
+        }
+        program.after(recovering, replay::begin);
         return true;
+    }
+
+    /// Called when replay has advanced.
+    void replayed() {
+        if (!started && replay.position() >= files.consistentAt) {
+            accept();
+        }
     }
 
     private void accept() {
@@ -149,6 +179,7 @@ public final class SimulatedPostgres {
         if (recovery) {
             receiver.start();
         } else {
+            replay.end();
             files.upstream = null;
             listener.writable(node, false);
             write();
@@ -161,8 +192,16 @@ public final class SimulatedPostgres {
         started = false;
         promoting = false;
         receiver.end();
+        replay.end();
         program.kill();
         listener.connectionLost(node);
+    }
+
+    /// Kills the server and loses some or all of the WAL that it had not flushed.
+    public void losePower() {
+        kill();
+        files.write(files.wal, chance.between(files.flushed(), files.written()));
+        files.flush();
     }
 
     /// Sends SIGKILL to the postmaster only. The backends exit after a delay.
@@ -183,9 +222,12 @@ public final class SimulatedPostgres {
             return;
         }
         if (!recovery) {
-            files.wal = files.wal.write(RECORD, files.timeline);
+            writeRecord();
+            files.restartpoint = files.wal.end();
             receiver.flushToStandbys();
         }
+        files.flush();
+        files.consistentAt = applied();
         files.clean = true;
         kill();
     }
@@ -211,15 +253,19 @@ public final class SimulatedPostgres {
             kill();
             return;
         }
-        if (replayBlocked) {
+        if (!replay.isBlocked() && !replay.hasBacklog()) {
+            receiver.stop();
+        }
+        if (replay.isBlocked() || replay.hasBacklog()) {
             // all received WAL must be replayed before the promotion completes
             program.after(REPLAY_RETRY, this::endRecovery);
             return;
         }
-        receiver.end();
+        replay.end();
+        // the new timeline begins after the last complete record
         files.history.put(new Timeline(files.timeline), new Lsn(files.wal.end()));
         files.timeline++;
-        files.wal = files.wal.write(RECORD, files.timeline);
+        writeRecord();
         files.signal = false;
         files.target = null;
         files.upstream = null;
@@ -245,16 +291,6 @@ public final class SimulatedPostgres {
         diskFull = now;
     }
 
-    /// Blocks replay, as a query does with `max_standby_streaming_delay = -1`. WAL is still received, but a
-    /// promotion cannot complete.
-    public void blockReplay(boolean now) {
-        replayBlocked = now;
-    }
-
-    public boolean isReplayBlocked() {
-        return replayBlocked;
-    }
-
     boolean isDiskFull() {
         return diskFull;
     }
@@ -264,21 +300,73 @@ public final class SimulatedPostgres {
             kill();
             return;
         }
-        files.wal = files.wal.write(RECORD, files.timeline);
+        writeRecord();
         commits.add(files.wal);
+    }
+
+    private void writeRecord() {
+        files.store(files.wal.write(RECORD, files.timeline));
+        files.applied(files.wal.end());
     }
 
     /// Simulates a bulk load as one commit of this size, if the server is writable.
     public void load(long bytes) {
         if (isWritable()) {
-            files.wal = files.wal.write(bytes, files.timeline);
+            insert(bytes);
+            files.flush();
             commits.add(files.wal);
         }
     }
 
-    /// Recycles all WAL written so far.
+    /// Writes WAL without a commit. The WAL writer flushes whole pages, so the flushed WAL ends inside a record.
+    public void insert(long bytes) {
+        if (isWritable()) {
+            Wal log = files.wal;
+            for (long left = bytes; left > 0; left -= BULK_RECORD) {
+                log = log.write(Math.min(left, BULK_RECORD), files.timeline);
+            }
+            files.write(log, log.end());
+            files.flush(log.end() - log.end() % DataFiles.PAGE);
+        }
+    }
+
+    /// Copies WAL into `pg_wal`, as the agent does with the old primary's tail (rule F5a).
+    public void appendTail(Wal log) {
+        files.store(log);
+        replay.wake();
+    }
+
+    /// Returns the replay position of a standby, or the write position of a primary.
+    public long applied() {
+        return recovery ? replay.position() : files.wal.end();
+    }
+
+    /// Returns the position of the temporary slot. A new slot starts at the last checkpoint or restartpoint.
+    public Lsn reserveSlot() {
+        slot = slot == null ? new Lsn(files.restartpoint) : slot;
+        return slot;
+    }
+
+    /// Advances the temporary slot, or drops it if `position` is null.
+    public void moveSlot(@Nullable Lsn position) {
+        slot = position;
+    }
+
+    /// Recycles the segments that neither recovery nor the slot needs.
+    public void recycleUnneeded() {
+        if (isUp() && program.isRunning()) {
+            long needed = Math.min(files.restartpoint, slot == null ? Long.MAX_VALUE : slot.bytes()) - DataFiles.PAGE;
+            files.keptFrom = Math.max(files.keptFrom, needed - needed % DataFiles.SEGMENT);
+        }
+    }
+
+    /// Runs a checkpoint or restartpoint, and recycles all WAL before it, regardless of the slot.
     public void recycle() {
-        files.keptFrom = files.wal.end();
+        if (isUp()) {
+            files.flush(applied());
+            files.restartpoint = Math.max(files.restartpoint, applied());
+            files.keptFrom = files.restartpoint;
+        }
     }
 
     /// Whether a standby that has `log` could stream from it.

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A standby's WAL receiver and its upstream's WAL sender. Records arrive in order or not at all, and received WAL
-/// is durable.
+/// A standby's WAL receiver and its upstream's WAL sender. WAL arrives in order or not at all, and can end inside
+/// a record. The receiver writes it, flushes it, and only then confirms it.
 public final class SimulatedWalReceiver {
 
     private static final long RETRY = 400_000_000L;
@@ -27,6 +27,8 @@ public final class SimulatedWalReceiver {
     private long lastMessage;
     private long detachedSince;
     private int attempt;
+    private long flushLatency;
+    private @Nullable Lsn received;
 
     /// A standby's access to other nodes' servers through the network.
     public interface Upstreams {
@@ -65,10 +67,42 @@ public final class SimulatedWalReceiver {
         return streams ? 0 : program.clock().nanos() - detachedSince;
     }
 
+    /// Returns `pg_last_wal_receive_lsn()`. It is null after a start, then the start of the segment from which
+    /// streaming was requested, and then the end of the flushed bytes.
+    @Nullable
+    Lsn received() {
+        return received;
+    }
+
+    public void delayFlushes(long nanos) {
+        flushLatency = nanos;
+    }
+
     void start() {
+        received = null;
         lastMessage = 0;
         detachedSince = program.clock().nanos();
         reload();
+    }
+
+    /// A receiver that exits normally flushes what it has written.
+    void stop() {
+        if (streams) {
+            flush();
+        }
+        end();
+    }
+
+    private void flush() {
+        server.files().flush();
+        received = new Lsn(server.files().flushed());
+        server.replay().wake();
+    }
+
+    /// Receives the WAL that an upstream sends during its clean shutdown.
+    public void receiveRest(Wal log) {
+        server.files().store(log);
+        flush();
     }
 
     void end() {
@@ -86,7 +120,7 @@ public final class SimulatedWalReceiver {
                 && server.files().upstream.equals(from)) {
             return;
         }
-        end();
+        stop();
         if (server.isUp() && server.inRecovery() && server.files().upstream != null) {
             connect(attempt);
         }
@@ -101,7 +135,12 @@ public final class SimulatedWalReceiver {
         if (number != attempt || upstream == null || !server.inRecovery()) {
             return;
         }
-        pull(number, upstream);
+        // the startup process starts the receiver only when it has run out of local WAL
+        if (!server.replay().hasBacklog()) {
+            long next = server.files().wal.end();
+            received = received == null ? new Lsn(next - next % DataFiles.SEGMENT) : received;
+            pull(number, upstream);
+        }
         program.after(RETRY, () -> {
             if (number == attempt && !streams) {
                 connect(number);
@@ -112,7 +151,7 @@ public final class SimulatedWalReceiver {
     /// Sends the standby's position upstream and receives the WAL after it. A sender responds within milliseconds,
     /// or with a keepalive if it is idle.
     private void pull(int number, NodeId upstream) {
-        Wal have = server.files().wal;
+        Wal have = server.files().wal.until(server.files().flushed());
         upstreams.carry(server.node(), upstream, () -> {
             SimulatedPostgres sender = upstreams.server(upstream);
             if (sender != null && sender.isUp() && sender.program().isRunning()) {
@@ -123,11 +162,11 @@ public final class SimulatedWalReceiver {
         });
     }
 
-    /// The timeline history is sent before the WAL of that timeline.
-    private record Sent(Wal log, Map<Timeline, Lsn> history, long keptFrom, boolean idle) {
+    /// The timeline history is sent before the WAL of that timeline. A sender sends `log` only up to `flushed`.
+    private record Sent(Wal log, long flushed, Map<Timeline, Lsn> history, long keptFrom, boolean idle) {
 
         static Sent by(DataFiles sender, Wal receivers) {
-            return new Sent(sender.wal, sender.history, sender.keptFrom, sender.wal == receivers);
+            return new Sent(sender.wal, sender.flushed(), sender.history, sender.keptFrom, sender.wal == receivers);
         }
 
         Sent {
@@ -142,7 +181,7 @@ public final class SimulatedWalReceiver {
         Wal own = server.files().wal;
         boolean fits = sent.log().contains(own) && own.end() >= sent.keptFrom() && !server.isDiskFull();
         if (!fits) {
-            end();
+            stop();
             program.after(5 * RETRY, this::reload);
             return;
         }
@@ -152,13 +191,27 @@ public final class SimulatedWalReceiver {
             from = upstream;
             watch(number);
         }
-        long received = sent.log().timeline();
-        if (received > server.files().timeline) {
-            server.files().history = sent.history();
-            server.files().timeline = received;
+        DataFiles files = server.files();
+        files.write(sent.log(), Math.max(sent.flushed(), own.end()));
+        if (files.wal.timeline() > files.timeline) {
+            files.history = sent.history();
+            files.timeline = files.wal.timeline();
+            // a power loss in this model does not undo a timeline switch
+            files.flush();
         }
-        server.files().wal = sent.log();
-        program.after(sent.idle() ? chance.between(PULL, KEEPALIVE) : chance.between(PULL / 8, PULL), () -> {
+        if (flushLatency == 0) {
+            confirm(number, upstream, sent.idle());
+        } else {
+            program.after(flushLatency, () -> confirm(number, upstream, sent.idle()));
+        }
+    }
+
+    private void confirm(int number, NodeId upstream, boolean idle) {
+        if (number != attempt) {
+            return;
+        }
+        flush();
+        program.after(idle ? chance.between(PULL, KEEPALIVE) : chance.between(PULL / 8, PULL), () -> {
             if (number == attempt) {
                 pull(number, upstream);
             }
@@ -181,7 +234,7 @@ public final class SimulatedWalReceiver {
 
     private void reload(boolean reconnect) {
         if (reconnect) {
-            end();
+            stop();
         }
         reload();
     }

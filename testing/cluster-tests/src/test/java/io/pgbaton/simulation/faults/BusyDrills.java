@@ -1,0 +1,169 @@
+package io.pgbaton.simulation.faults;
+
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.simulation.SimulatedCluster;
+import io.pgbaton.simulation.SimulatedHost;
+import io.pgbaton.simulation.SimulationSettings;
+import io.pgbaton.simulation.Violation;
+import io.pgbaton.simulation.postgres.DataFiles;
+import io.pgbaton.simulation.postgres.Wal;
+import java.time.Duration;
+import java.util.List;
+
+/// The drills for a database with much WAL (rules F4a, F5a, F9, R2, R3). Each adds a standby to the cluster.
+final class BusyDrills {
+
+    private static final Duration LONG = Duration.ofMinutes(2);
+    /// Within the lag limit.
+    private static final long BACKLOG = SimulationSettings.MAXIMUM_LAG * 3 / 4;
+    /// In bytes per second. The backlog then takes longer than any timeout.
+    private static final long SLOW = BACKLOG / 25;
+
+    private final SimulatedCluster cluster;
+    private final Faults faults;
+    private final SimulatedHost primary;
+    private final SimulatedHost added;
+    private final List<SimulatedHost> standbys;
+
+    BusyDrills(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.faults = new Faults(cluster, List.of());
+        this.primary = cluster.host(cluster.primary());
+        this.added = cluster.addStandby();
+        this.standbys = cluster.hosts().stream().filter(host -> host != primary).toList();
+        cluster.runUntilAllStreaming();
+        // the new standby joins the synchronous set
+        run(8_000, 9_000);
+    }
+
+    /// The primary loses power together with the only standby that has the last commits. That standby accepts
+    /// connections long before it has replayed them.
+    void confirmerRestarts() {
+        added.server().replay().limitTo(SLOW);
+        run(6_000, 7_000);
+        loadOnlyToAdded();
+        primary.powerOff();
+        added.powerOff();
+        added.boot();
+        awaitSuccessor();
+        primary.boot();
+    }
+
+    /// The standby with the most WAL is restarting when the primary is lost, and needs a long time to report its
+    /// position. The election must wait for it.
+    void bestStandbyRecovers() {
+        added.server().replay().limitTo(SLOW);
+        added.disk().bytesPerSecond = SLOW;
+        loadOnlyToAdded();
+        primary.powerOff();
+        added.server().kill();
+        awaitSuccessor();
+        require(added.server().isWritable(), "F4: the election did not wait for a standby that was recovering");
+        primary.boot();
+    }
+
+    /// Every standby has restarted with a backlog whose replay outlasts the promotion timeouts.
+    void longReplay() {
+        standbys.forEach(standby -> standby.server().replay().limitTo(SLOW));
+        primary.server().load(2 * BACKLOG);
+        run(1_200, 1_500);
+        primary.powerOff();
+        standbys.forEach(standby -> standby.server().kill());
+        awaitSuccessor();
+        primary.boot();
+    }
+
+    /// The primary crashes with a WAL tail whose copy outlasts the timeouts.
+    void longTail() {
+        standbys.forEach(standby -> standby.disk().bytesPerSecond = SLOW);
+        primary.server().load(BACKLOG);
+        Wal tail = primary.server().files().wal;
+        primary.server().kill();
+        cluster.runUntil(
+                _ -> cluster.hosts().stream().anyMatch(host -> host.server().isWritable()), LONG);
+        require(
+                cluster.host(cluster.primary()).server().files().wal.contains(tail),
+                "F5a: an advancing copy of the WAL tail was abandoned");
+    }
+
+    /// The checkpoint before a switchover outlasts the switchover timeout.
+    void longCheckpoint() {
+        primary.disk().bytesPerSecond = SLOW;
+        cluster.submit(new Request.Switchover(added.node()));
+        require(
+                cluster.reaches(_ -> added.server().isWritable(), LONG),
+                "a switchover was aborted during an advancing checkpoint");
+    }
+
+    /// The primary's host is lost while the WAL of two standbys ends inside the same record.
+    void lostInsideRecord() {
+        cluster.runUntil(
+                _ -> {
+                    primary.server().insert(10_000);
+                    return standbys.stream()
+                                    .map(standby -> standby.server().files())
+                                    .filter(this::endsInsideLastRecord)
+                                    .count()
+                            >= 2;
+                },
+                LONG);
+        primary.powerOff();
+        awaitSuccessor();
+        primary.boot();
+    }
+
+    private boolean endsInsideLastRecord(DataFiles files) {
+        return files.written() > files.wal.end()
+                && standbys.stream()
+                        .allMatch(other -> other.server().files().wal.end() <= files.wal.end());
+    }
+
+    /// The new primary passes several checkpoints before the old one returns. A rewind must be enough.
+    void rewindUnderLoad() {
+        failOverWithDivergence();
+        BusyDatabase database = new BusyDatabase(cluster, faults);
+        database.start();
+        run(10_000, 12_000);
+        primary.boot();
+        cluster.runUntil(SimulatedCluster::isHealthy, LONG);
+        database.stop();
+        require(cluster.invariants().clones() == 0, "R3: a node was cloned, because its WAL was not retained");
+    }
+
+    /// The WAL that the rewound primary needs is gone, so its server never accepts connections.
+    void rewindWithoutWal() {
+        failOverWithDivergence();
+        run(2_000, 3_000);
+        standbys.forEach(standby -> standby.server().recycle());
+        primary.boot();
+    }
+
+    private void failOverWithDivergence() {
+        primary.server().load(BACKLOG / 10);
+        primary.powerOff();
+        awaitSuccessor();
+    }
+
+    private void loadOnlyToAdded() {
+        standbys.stream()
+                .filter(standby -> standby != added)
+                .forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
+        primary.server().load(BACKLOG);
+        run(1_200, 1_500);
+    }
+
+    private void awaitSuccessor() {
+        cluster.runUntil(
+                _ -> standbys.stream().anyMatch(standby -> standby.server().isWritable()), LONG);
+    }
+
+    private static void require(boolean condition, String violation) {
+        if (!condition) {
+            throw new Violation(violation);
+        }
+    }
+
+    private void run(long minMillis, long maxMillis) {
+        cluster.run(Duration.ofNanos(cluster.chance().millis(minMillis, maxMillis)));
+    }
+}
