@@ -8,7 +8,10 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.node.AgentEnvironment;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.postgres.Wal;
@@ -19,8 +22,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -30,8 +32,6 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
 
     private static final int MAX_TRACE_LINES = 20_000;
 
-    private static final Set<Reason> BY_OPERATOR = Set.of(Reason.SWITCHOVER_REQUESTED, Reason.CHOSEN_BY_OPERATOR);
-
     private final Scheduler scheduler;
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final Map<Term, NodeId> promotedUnder = new HashMap<>();
@@ -40,23 +40,26 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     private final Map<NodeId, Tail> rescue = new HashMap<>();
     private final Map<NodeId, PromoteCall> promoteCalls = new HashMap<>();
     private final LostCommits losses = new LostCommits(SimulationSettings.MAXIMUM_LAG);
+    private final RequestedNodes requests = new RequestedNodes();
     private final WastedWork waste = new WastedWork();
     private final Supplier<ClusterView> view;
     private final Deque<String> traceLines = new ArrayDeque<>();
+    /// The guard's maximum reaction time in nanoseconds.
     private final long guardMargin;
     private final boolean tracing;
+    private final boolean strict;
+    private Optional<NodeId> lastWriter = Optional.empty();
     private BiConsumer<NodeId, Object> stepHook = (_, _) -> {};
     private long commits;
     private long confirmations;
     private long promotions;
 
-    /// `guardMargin` is the guard's maximum reaction time in nanoseconds. `tracing` records the latest events as
-    /// text, which halves the speed.
-    public Invariants(Scheduler scheduler, Supplier<ClusterView> view, long guardMargin, boolean tracing) {
+    public Invariants(Scheduler scheduler, Supplier<ClusterView> view, SimulationSettings settings) {
         this.scheduler = scheduler;
         this.view = view;
-        this.guardMargin = guardMargin;
-        this.tracing = tracing;
+        this.guardMargin = settings.leaseRules().killBefore() * 1_000_000;
+        this.tracing = settings.tracing();
+        this.strict = settings.options().synchronous().defaultRule().mode() == SynchronousRules.Mode.STRICT;
     }
 
     /// An agent's call of `pg_promote`, with the server incarnation that received it.
@@ -99,6 +102,11 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
 
     void decided(Decision.ViewChanged changed) {
         waste.decided(changed);
+        requests.decided(changed.view(), lastWriter);
+    }
+
+    void submitted(RequestId id, Request.Wish wish) {
+        requests.submitted(id, wish);
     }
 
     @Override
@@ -218,12 +226,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         if (promoting.cause() == Reason.LOSS_ACCEPTED) {
             return LostCommits.Cause.LOSS_ACCEPTED;
         }
-        Phase.Switchover switchover = promoting.switchover();
-        boolean failedRestart = promoting.cause() == Reason.SWITCHOVER_REQUESTED
-                && switchover != null
-                && Objects.equals(switchover.to(), promoting.former())
-                && !node.equals(promoting.former());
-        return BY_OPERATOR.contains(promoting.cause()) && !failedRestart
+        return requests.permitsLoss(promoting.switchover())
                 ? LostCommits.Cause.REQUESTED
                 : LostCommits.Cause.AUTOMATIC;
     }
@@ -258,6 +261,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
                     && call.cause() == LostCommits.Cause.AUTOMATIC;
             losses.promoted(node, server.files().wal, withTail ? LostCommits.Cause.AUTOMATIC_WITH_TAIL : call.cause());
         }
+        if (call != null) {
+            lastWriter = Optional.of(node);
+        }
         if (byHandNow) {
             excuse(node, scheduler.now() + guardMargin);
         }
@@ -274,6 +280,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
 
     @Override
     public void committed(NodeId node, Wal record, boolean confirmed) {
+        if (strict && !confirmed && !isExcused(node)) {
+            throw new Violation("S3: n" + node + " acknowledged a commit without a standby in strict mode");
+        }
         commits++;
         confirmations += confirmed ? 1 : 0;
         losses.committed(node, record, confirmed);

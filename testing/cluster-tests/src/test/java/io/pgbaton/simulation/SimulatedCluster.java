@@ -142,6 +142,7 @@ public final class SimulatedCluster {
 
     public RequestId submit(Request.Wish action) {
         RequestId id = new RequestId("r" + ++requests);
+        world.invariants.submitted(id, action);
         world.bus
                 .requests()
                 .append(new Request(

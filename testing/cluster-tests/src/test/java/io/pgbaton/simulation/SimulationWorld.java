@@ -61,7 +61,7 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
         this.network = new Network(scheduler, chance);
         this.mutations = new Mutations(settings.mutations());
         this.invariants = new Invariants(
-                scheduler, () -> logged().view(), settings.leaseRules().killBefore() * 1_000_000, settings.tracing());
+                scheduler, () -> logged().view(), settings);
         this.bus = new SimulatedKafka(
                 scheduler,
                 CLUSTER,

@@ -328,7 +328,11 @@ public enum Drill {
     LONG_CHECKPOINT((cluster, _) -> new BusyDrills(cluster).longCheckpoint()),
     LOST_INSIDE_RECORD((cluster, _) -> new BusyDrills(cluster).lostInsideRecord()),
     REWIND_UNDER_LOAD((cluster, _) -> new BusyDrills(cluster).rewindUnderLoad()),
-    REWIND_WITHOUT_WAL((cluster, _) -> new BusyDrills(cluster).rewindWithoutWal());
+    REWIND_WITHOUT_WAL((cluster, _) -> new BusyDrills(cluster).rewindWithoutWal()),
+    NON_VOTER_REQUESTED((cluster, _) -> new RequestDrills(cluster).nonVoterRequested()),
+    NON_VOTER_REQUESTED_WHILE_CUT_OFF((cluster, _) -> new RequestDrills(cluster).nonVoterRequestedWhileCutOff()),
+    REQUESTED_NODE_LOST((cluster, _) -> new RequestDrills(cluster).requestedNodeLost()),
+    SWITCHOVER_WHILE_HALTED((cluster, _) -> new RequestDrills(cluster).switchoverWhileHalted());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

@@ -135,6 +135,12 @@ public enum Mutation {
     STUCK_START_IGNORED,
     /// R3: no WAL is retained for absent nodes.
     NO_RETENTION,
+    /// F12: an election ignores the node that its request names.
+    NAMED_NODE_IGNORED,
+    /// F5: a switchover overrides a halt, as `accept-loss` does.
+    SWITCHOVER_ACCEPTS_LOSS,
+    /// C1: in strict mode, the commits of a newly registered primary do not wait until a standby streams.
+    STRICT_STARTS_LATE,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -105,6 +105,10 @@ public final class Mutations {
         boolean standalone = has(Mutation.STANDALONE_UNKNOWN) || (terms.standalone() && !withheld);
         ClusterPolicy policy =
                 view.policy().with(new ClusterPolicy.Lease(grace, terms.witnesses(), standalone, terms.acknowledged()));
+        if (has(Mutation.STRICT_STARTS_LATE) && view.term().isAbove(new Term(1))
+                && policy.commitsWaitFor().filter(set -> set.standbys().stream().anyMatch(view::isPrimary)).isPresent()) {
+            policy = policy.with(new ClusterPolicy.Synchronous(0, List.of()));
+        }
         ClusterView read = new ClusterView(
                 view.cluster(), view.version(), view.reign(), view.phase(), view.members(), policy, view.traceparent());
         return asRead(
@@ -147,6 +151,16 @@ public final class Mutations {
         if (inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
                 && changed.view().policy().managed() != null) {
             return new Inbound.DecisionIn(partition, withoutOperationRules(changed), at);
+        }
+        if (has(Mutation.NAMED_NODE_IGNORED)
+                && inbound instanceof Inbound.RequestIn(int partition, Request request)
+                && request.wish() instanceof Request.AcceptLoss) {
+            return new Inbound.RequestIn(partition, withWish(request, new Request.AcceptLoss(null)));
+        }
+        if (has(Mutation.SWITCHOVER_ACCEPTS_LOSS)
+                && inbound instanceof Inbound.RequestIn(int partition, Request request)
+                && request.wish() instanceof Request.Switchover switchover) {
+            return new Inbound.RequestIn(partition, withWish(request, new Request.AcceptLoss(switchover.to())));
         }
         if (has(Mutation.MEMBERS_KEPT)
                 && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
@@ -236,6 +250,10 @@ public final class Mutations {
         } else if (wish instanceof Request.AcceptLoss accept) {
             wish = new Request.AcceptLoss(accept.to(), true);
         }
+        return withWish(request, wish);
+    }
+
+    private static Request withWish(Request request, Request.Wish wish) {
         return new Request(request.id(), request.cluster(), request.asked(), wish);
     }
 
