@@ -226,9 +226,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         if (promoting.cause() == Reason.LOSS_ACCEPTED) {
             return LostCommits.Cause.LOSS_ACCEPTED;
         }
-        return requests.permitsLoss(promoting.switchover())
-                ? LostCommits.Cause.REQUESTED
-                : LostCommits.Cause.AUTOMATIC;
+        return requests.permitsLoss(promoting.switchover()) ? LostCommits.Cause.REQUESTED : LostCommits.Cause.AUTOMATIC;
     }
 
     @Override

@@ -23,7 +23,8 @@ final class RequestedNodes {
     /// Whether the request overrides the lag limit. An ordinary switchover does not.
     boolean permitsLoss(Phase.@Nullable Switchover request) {
         Request.Wish wish = request == null ? null : wishes.get(request.request());
-        return wish instanceof Request.AcceptLoss || wish instanceof Request.PromoteStandby
+        return wish instanceof Request.AcceptLoss
+                || wish instanceof Request.PromoteStandby
                 || (wish instanceof Request.Switchover switchover && switchover.byForce());
     }
 
@@ -41,8 +42,12 @@ final class RequestedNodes {
             case Request.PromoteStandby promote -> promote.to();
             case null, default -> null;
         };
-        if (named != null && !view.isPrimary(named) && !view.primary().equals(lastPrimary) && !view.primary().equals(lastWriter)) {
-            throw new Violation("F12: a request for n" + named + " promotes n" + view.primary().orElseThrow());
+        if (named != null
+                && !view.isPrimary(named)
+                && !view.primary().equals(lastPrimary)
+                && !view.primary().equals(lastWriter)) {
+            throw new Violation("F12: a request for n" + named + " promotes n"
+                    + view.primary().orElseThrow());
         }
     }
 }

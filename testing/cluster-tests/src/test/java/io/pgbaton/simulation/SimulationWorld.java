@@ -60,8 +60,7 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
         this.chance = new SeededRandom(settings.seed());
         this.network = new Network(scheduler, chance);
         this.mutations = new Mutations(settings.mutations());
-        this.invariants = new Invariants(
-                scheduler, () -> logged().view(), settings);
+        this.invariants = new Invariants(scheduler, () -> logged().view(), settings);
         this.bus = new SimulatedKafka(
                 scheduler,
                 CLUSTER,

@@ -1,5 +1,6 @@
 package io.pgbaton.simulation.faults;
 
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
@@ -28,6 +29,7 @@ public final class BusyDatabase {
         STANDBY_FALLS_BEHIND,
         PRIMARY_LOST,
         RACK_LOSES_POWER,
+        REINIT,
         NODE_REQUESTED
     }
 
@@ -86,12 +88,17 @@ public final class BusyDatabase {
             case STANDBY_FALLS_BEHIND -> faults.cut(primary.address(), host.address(), time / 4);
             case PRIMARY_LOST -> faults.loseHost(primary, time);
             case RACK_LOSES_POWER -> loseRack(primary, host, time);
+            case REINIT -> cluster.submit(reinit(host));
             case NODE_REQUESTED ->
                 cluster.submit(chance.of(List.of(
                         new Request.Switchover(host.node()),
                         new Request.PromoteStandby(host.node()),
                         new Request.AcceptLoss(host.node()))));
         }
+    }
+
+    static Request.Wish reinit(SimulatedHost host) {
+        return new Request.CloneStandby(host.node(), null, CloneOptions.NONE.replacing(true));
     }
 
     private void slowReplay(SimulatedHost host, long time) {

@@ -138,6 +138,20 @@ final class BusyDrills {
         primary.boot();
     }
 
+    /// The primary is lost during a long reinitialization of the only standby that has the last commits.
+    void lostDuringReinit() {
+        added.disk().bytesPerSecond = SLOW;
+        loadOnlyToAdded();
+        cluster.submit(BusyDatabase.reinit(added));
+        cluster.runUntil(_ -> !added.server().hasProcesses(), LONG);
+        primary.powerOff();
+        require(
+                cluster.reaches(_ -> added.server().isUp(), Duration.ofSeconds(20)),
+                "R2: a reinitialization kept a standby out of an election");
+        awaitSuccessor();
+        primary.boot();
+    }
+
     private void failOverWithDivergence() {
         primary.server().load(BACKLOG / 10);
         primary.powerOff();

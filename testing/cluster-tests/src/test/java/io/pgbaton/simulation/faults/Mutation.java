@@ -133,6 +133,8 @@ public enum Mutation {
     PARTIAL_RECORD_DIVERGES,
     /// R2: a server whose recovery needs recycled WAL is not repaired.
     STUCK_START_IGNORED,
+    /// R2: a reinitialization continues although an election needs the old data.
+    REINIT_IGNORES_ELECTION,
     /// R3: no WAL is retained for absent nodes.
     NO_RETENTION,
     /// F12: an election ignores the node that its request names.

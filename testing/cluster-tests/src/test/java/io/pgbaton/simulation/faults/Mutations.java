@@ -105,8 +105,11 @@ public final class Mutations {
         boolean standalone = has(Mutation.STANDALONE_UNKNOWN) || (terms.standalone() && !withheld);
         ClusterPolicy policy =
                 view.policy().with(new ClusterPolicy.Lease(grace, terms.witnesses(), standalone, terms.acknowledged()));
-        if (has(Mutation.STRICT_STARTS_LATE) && view.term().isAbove(new Term(1))
-                && policy.commitsWaitFor().filter(set -> set.standbys().stream().anyMatch(view::isPrimary)).isPresent()) {
+        if (has(Mutation.STRICT_STARTS_LATE)
+                && view.term().isAbove(new Term(1))
+                && policy.commitsWaitFor()
+                        .filter(set -> set.standbys().stream().anyMatch(view::isPrimary))
+                        .isPresent()) {
             policy = policy.with(new ClusterPolicy.Synchronous(0, List.of()));
         }
         ClusterView read = new ClusterView(

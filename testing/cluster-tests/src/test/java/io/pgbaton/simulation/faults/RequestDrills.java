@@ -67,7 +67,8 @@ final class RequestDrills {
     }
 
     private void requireNoPromotion(String violation) {
-        if (cluster.reaches(_ -> standbys().stream().anyMatch(host -> host.server().isWritable()), Duration.ofSeconds(50))) {
+        if (cluster.reaches(
+                _ -> standbys().stream().anyMatch(host -> host.server().isWritable()), Duration.ofSeconds(50))) {
             throw new Violation(violation);
         }
         cluster.hosts().forEach(SimulatedHost::boot);
@@ -89,12 +90,15 @@ final class RequestDrills {
     }
 
     private void restorePriorities() {
-        standbys().forEach(host -> setPriority(host, primary.disk().configured.election().priority()));
+        standbys()
+                .forEach(host ->
+                        setPriority(host, primary.disk().configured.election().priority()));
     }
 
     private static void setPriority(SimulatedHost host, int priority) {
         NodeProfile old = host.disk().configured;
-        NodeProfile.Election election = new NodeProfile.Election(priority, old.election().location(), true);
+        NodeProfile.Election election =
+                new NodeProfile.Election(priority, old.election().location(), true);
         host.disk().configured = new NodeProfile(old.name(), old.kind(), election, old.address(), old.software());
         host.agent().program().kill();
     }

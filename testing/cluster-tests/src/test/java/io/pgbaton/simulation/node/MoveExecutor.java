@@ -223,7 +223,8 @@ final class MoveExecutor {
             case Move.Adopt adopt -> adopt(adopt);
             case Move.Follow follow -> rejoiner.follow(follow.upstream());
             case Move.Rejoin rejoin -> rejoiner.rejoin(rejoin.upstream());
-            case Move.Clone clone -> rejoiner.copy(clone.upstream());
+            case Move.Clone clone ->
+                agent.takeReinit().ifPresentOrElse(rejoiner::reinitialize, () -> rejoiner.copy(clone.upstream()));
         }
     }
 

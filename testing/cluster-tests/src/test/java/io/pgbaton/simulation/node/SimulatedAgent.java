@@ -176,6 +176,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             from.poll(decision -> apply(current, decision), () -> current.log = current.log.markedLost());
             if (!current.caughtUp && from.position() >= end) {
                 current.caughtUp = true;
+                current.log = current.log.withoutReinit();
                 current.memory.caughtUp(current.log);
                 Optional.ofNullable(current.log.orders().serve()).ifPresent(SimulatedAgent.this::served);
             }
@@ -208,6 +209,13 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     void served(Decision.Serve order) {
         currentRun().log = currentRun().log.served(order);
+    }
+
+    /// Removes and returns the pending reinitialization, which runs only once.
+    Optional<Decision.Clone> takeReinit() {
+        Optional<Decision.Clone> pending = Optional.ofNullable(log().orders().reinit());
+        currentRun().log = log().withoutReinit();
+        return pending;
     }
 
     boolean isCaughtUp() {

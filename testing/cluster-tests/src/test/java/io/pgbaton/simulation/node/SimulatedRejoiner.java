@@ -1,6 +1,7 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.decide.ReinitRules;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.decide.RepairPolicy;
@@ -8,10 +9,13 @@ import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.contracts.report.WorkProgress;
+import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
@@ -29,6 +33,7 @@ final class SimulatedRejoiner {
     private static final long START_TIMEOUT = 10_000 * MILLION;
     private static final long ATTACH_TIMEOUT = 8_000 * MILLION;
     private static final long QUERY_TIMEOUT = 2_000 * MILLION;
+    private static final long DATABASE_BYTES = 3 * SimulationSettings.MAXIMUM_LAG;
 
     private final AgentEnvironment env;
     private final SimulatedAgent agent;
@@ -114,6 +119,36 @@ final class SimulatedRejoiner {
     void copy(NodeId upstream) {
         long interruptions = agent.interruptions();
         source(upstream, interruptions, source -> rebuild(upstream, source, interruptions));
+    }
+
+    /// Runs `pgbaton node reinit`. The old data stays until the copy is complete.
+    void reinitialize(Decision.Clone command) {
+        source(command.upstream(), agent.interruptions(), source -> {
+            if (!mayReplace(command) || !source.isWritable()) {
+                executor.done();
+                return;
+            }
+            int incarnation = source.program().incarnation();
+            rebuilding = true;
+            server.kill();
+            executor.work().run(WorkProgress.Activity.CLONE, DATABASE_BYTES, () -> mayReplace(command), complete -> {
+                rebuilding = false;
+                if (complete
+                        && source.program().incarnation() == incarnation
+                        && !server.hasProcesses()
+                        && !env.host().disk().full) {
+                    lineage.forget();
+                    source.files().flush();
+                    server.files().replaceWith(source.files());
+                }
+                executor.done();
+            });
+        });
+    }
+
+    private boolean mayReplace(Decision.Clone command) {
+        return env.world().mutations().has(Mutation.REINIT_IGNORES_ELECTION)
+                || ReinitRules.objection(agent.log(), command).isEmpty();
     }
 
     private void reattach(NodeId upstream, long interruptions, boolean trusting) {

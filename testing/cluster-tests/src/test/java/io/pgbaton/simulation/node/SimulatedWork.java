@@ -55,6 +55,10 @@ final class SimulatedWork {
         }
         SimulatedPostgres server = env.host().server();
         SimulatedReplay replay = server.replay();
+        if (action != null && action.is(WorkProgress.Activity.CLONE)) {
+            // a heartbeat reports a clone in another field
+            return null;
+        }
         if (action != null || server.receiver().streams() || !replay.isRunning() || !replay.hasBacklog()) {
             return action;
         }
