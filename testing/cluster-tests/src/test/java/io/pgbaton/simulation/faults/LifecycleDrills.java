@@ -156,6 +156,18 @@ final class LifecycleDrills {
         if (cluster.chance().percent(50)) {
             cluster.network().heal();
         }
+        requireLosslessSwitchover();
+    }
+
+    /// The standbys have all WAL that the primary's agent has observed, but not the commits just before the shutdown.
+    void detachedBeforeShutdown() {
+        cluster.submit(new Request.Switchover(null));
+        run(40, 100);
+        faults.cutFromPeers(primary);
+        requireLosslessSwitchover();
+    }
+
+    private void requireLosslessSwitchover() {
         run(8_000, 10_000);
         // with synchronous replication, the invariants protect the confirmed commits
         if (cluster.view().policy().commitsWaitFor().isEmpty()

@@ -129,6 +129,8 @@ public enum Mutation {
     FIXED_PROMOTE_TIMEOUT,
     /// F5a: the timeout applies to the whole copy of the WAL tail.
     FIXED_TAIL_TIMEOUT,
+    /// F5a: the release of a switchover has the last observed position instead of the end of the WAL.
+    FINAL_POSITION_NOT_REPORTED,
     /// R2: an incomplete record beyond the fork counts as a divergence.
     PARTIAL_RECORD_DIVERGES,
     /// R2: a server whose recovery needs recycled WAL is not repaired.

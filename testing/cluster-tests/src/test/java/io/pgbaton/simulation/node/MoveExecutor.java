@@ -13,6 +13,7 @@ import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
+import io.pgbaton.simulation.runtime.SeededRandom;
 
 /// The single thread that changes the server's state. It evaluates the situation, executes the next move, and
 /// repeats. The agent can be suspended or killed between any two steps of a move.
@@ -290,20 +291,31 @@ final class MoveExecutor {
             agent.beat();
         }
         switch (fence.how()) {
-            case CLEAN, FAST -> {
-                boolean stopped =
-                        server.program().isRunning() && env.world().chance().percent(90);
-                long duration = fence.how() == Move.ShutdownMode.CLEAN
-                        ? env.world().chance().millis(20, 1_200)
-                        : env.world().chance().millis(5, env.self().rules().fastShutdownTimeout());
-                program.after(duration, () -> {
-                    if (stopped) {
-                        server.stopCleanly();
-                    }
-                    end(fence.term(), this::reportAndFinish);
-                });
-            }
+            case CLEAN, FAST -> shutDown(fence);
             case AT_ONCE -> end(fence.term(), this::reportAndFinish);
+        }
+    }
+
+    private void shutDown(Move.Fence fence) {
+        SeededRandom chance = env.world().chance();
+        boolean completes = server.program().isRunning() && chance.percent(90);
+        boolean handover = fence.how() == Move.ShutdownMode.CLEAN;
+        Runnable stop = () -> {
+            if (completes) {
+                server.stopCleanly();
+            }
+            if (handover && !env.world().mutations().has(Mutation.FINAL_POSITION_NOT_REPORTED)) {
+                if (server.hasProcesses()) {
+                    server.kill();
+                }
+                agent.recordFinalPosition();
+            }
+            end(fence.term(), this::reportAndFinish);
+        };
+        if (handover) {
+            work.runFor(WorkProgress.Activity.CHECKPOINT, chance.millis(20, 1_200), stop);
+        } else {
+            program.after(chance.millis(5, env.self().rules().fastShutdownTimeout()), stop);
         }
     }
 

@@ -9,6 +9,7 @@ import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Boot;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.FreezeAnswer;
@@ -405,6 +406,16 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             env.world()
                     .observer()
                     .positionReported(env.self().node(), wal.written().bytes());
+        }
+    }
+
+    /// Replaces the last observed position of a stopped primary with the end of its WAL.
+    void recordFinalPosition() {
+        observe();
+        Heartbeat.Wal last = currentRun().wal;
+        if (last != null && last.written() != null) {
+            Lsn end = new Lsn(env.host().server().files().wal.end());
+            currentRun().wal = new Heartbeat.Wal(last.timeline(), end, end, null, null);
         }
     }
 

@@ -43,6 +43,15 @@ final class SimulatedWork {
         program.after(1_000 * MILLION / STEPS_PER_SECOND, () -> step(next, continues, ended));
     }
 
+    /// Reports `activity` as advancing for `nanos`.
+    void runFor(WorkProgress.Activity activity, long nanos, Runnable ended) {
+        action = new WorkProgress(activity.key(), 0, 0, 0, 0);
+        program.after(nanos, () -> {
+            action = null;
+            ended.run();
+        });
+    }
+
     boolean isRunning() {
         return action != null;
     }
