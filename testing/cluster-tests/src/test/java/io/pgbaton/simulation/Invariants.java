@@ -141,6 +141,11 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         losses.replaced();
     }
 
+    /// Records that a node's state directory was replaced with an older copy.
+    public void stateOutdated(NodeId node) {
+        waste.stateOutdated(node);
+    }
+
     /// Runs after every event.
     public void check() {
         SimulatedHost writer = null;

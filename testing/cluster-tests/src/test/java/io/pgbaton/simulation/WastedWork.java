@@ -4,9 +4,12 @@ import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /// Checks that pgbaton destroys no useful work: it stops no candidate that is replaying WAL for a timeout (rule F9),
 /// and it rebuilds no standby that could have followed the primary (rule R2).
@@ -15,11 +18,17 @@ final class WastedWork {
     /// Long enough for the agent and the failover service to have seen the progress.
     private static final long EVIDENT_NANOS = Duration.ofSeconds(7).toNanos();
 
+    private final Set<NodeId> outdated = new HashSet<>();
     private boolean timedOutByService;
     private long clones;
 
     long clones() {
         return clones;
+    }
+
+    /// An agent with an outdated state directory cannot prove the origin of its timeline, so it may clone (rule R4).
+    void stateOutdated(NodeId node) {
+        outdated.add(node);
     }
 
     void decided(Decision.ViewChanged changed) {
@@ -36,7 +45,8 @@ final class WastedWork {
     void repairing(SimulatedPostgres standby, SimulatedPostgres primary, Repair repair) {
         clones += repair instanceof Repair.Reclone ? 1 : 0;
         DataFiles files = standby.files();
-        if ((repair instanceof Repair.Reclone || repair instanceof Repair.Rewind)
+        boolean recloned = repair instanceof Repair.Reclone && !outdated.contains(standby.node());
+        if ((recloned || repair instanceof Repair.Rewind)
                 && primary.isWritable()
                 && !files.lacksWal()
                 && primary.files().wal.contains(files.wal)

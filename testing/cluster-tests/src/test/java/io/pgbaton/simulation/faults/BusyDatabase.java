@@ -106,8 +106,10 @@ public final class BusyDatabase {
         faults.undo(time, () -> host.server().replay().limitTo(REPLAY_SPEED));
     }
 
-    /// The rack's switch fails shortly before its two hosts. The second host returns first, with a cold cache.
+    /// The rack's switch fails shortly before its two hosts. The second host returns first, with WAL to replay.
     private void loseRack(SimulatedHost primary, SimulatedHost neighbor, long time) {
+        slowReplay(neighbor, time);
+        cluster.run(Duration.ofNanos(chance.millis(0, 3_000)));
         long delay = chance.millis(100, 1_000);
         cluster.hosts().stream()
                 .filter(host -> host != neighbor)
@@ -115,6 +117,5 @@ public final class BusyDatabase {
         cluster.run(Duration.ofNanos(delay));
         faults.loseHost(primary, time);
         faults.loseHost(neighbor, time / 8);
-        slowReplay(neighbor, time);
     }
 }

@@ -210,6 +210,7 @@ public final class Faults {
         undo(time, () -> {
             host.agent().program().kill();
             host.disk().restore(kept);
+            cluster.invariants().stateOutdated(host.node());
         });
     }
 

@@ -43,9 +43,14 @@ final class SimulatedLineage {
                 agent.observed().streams() && agent.log().otherPrimary().isPresent();
         boolean primary = agent.observed().runsAs(Role.PRIMARY) && agent.log().isSelfPrimary();
         if (standby || primary) {
-            Timeline now = own();
-            change(known -> known.attachedUnder(agent.log().view(), now));
+            recordCopy();
         }
+    }
+
+    /// Records that the data directory has the history of the view's primary.
+    void recordCopy() {
+        Timeline now = own();
+        change(known -> known.attachedUnder(agent.log().view(), now));
     }
 
     void recordWritable() {

@@ -205,7 +205,13 @@ final class SimulatedRejoiner {
     /// A rewind that found nothing to do has changed nothing, so the result is checked.
     private void rewind(Target target) {
         if (!env.host().disk().noOpRewind) {
-            replaceFiles(target, server.files()::rewindTo);
+            Term term = agent.log().view().term();
+            replaceFiles(target, files -> {
+                server.files().rewindTo(files);
+                if (term.equals(agent.log().view().term())) {
+                    lineage.recordCopy();
+                }
+            });
         } else if (env.world().mutations().has(Mutation.REWIND_BELIEVED)) {
             startAs(
                     new Move.From(target.upstream()),
