@@ -1,5 +1,8 @@
 package io.pgbaton.simulation;
 
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.faults.BusyDatabase;
 import io.pgbaton.simulation.faults.Drill;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// One random walk: starts a cluster, injects faults for a while, ends them, and requires the cluster to recover.
 public final class RandomWalk {
@@ -184,7 +188,15 @@ public final class RandomWalk {
     }
 
     private static void recover(SimulatedCluster cluster) {
-        if (!cluster.reaches(each -> each.isHealthy() || each.isHalted(), RECOVERY)) {
+        Predicate<SimulatedCluster> recovered = each -> each.isHealthy() || each.isHalted();
+        if (!cluster.reaches(recovered, RECOVERY)
+                && cluster.view().phase() instanceof Phase.Freezing freezing
+                && freezing.cause() == Reason.REQUESTED_NODE_FAILED) {
+            // rule F12: the administrator has to decide again
+            cluster.submit(new Request.AcceptLoss(null));
+            cluster.reaches(recovered, RECOVERY);
+        }
+        if (!recovered.test(cluster)) {
             throw new Violation(
                     "V4: not healthy " + RECOVERY.toSeconds() + " s after the last fault: " + cluster.condition());
         }

@@ -189,6 +189,8 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
                 .filter(host -> network.carries(address(upstream.node()), host.address())
                         && network.carries(host.address(), address(upstream.node())))
                 .filter(host -> host.server().program().isRunning())
+                // a standby on an earlier timeline is connected to an earlier run of the server
+                .filter(host -> host.server().files().timeline == upstream.files().timeline)
                 .filter(host -> upstream.files().wal.contains(host.server().files().wal))
                 .forEach(host -> host.server().receiver().receiveRest(upstream.files().wal));
     }

@@ -72,6 +72,7 @@ final class RequestDrills {
             throw new Violation(violation);
         }
         cluster.hosts().forEach(SimulatedHost::boot);
+        cluster.runUntil(SimulatedCluster::isHealthy, LONG);
     }
 
     /// Loses the primary while all standbys are beyond the lag limit.

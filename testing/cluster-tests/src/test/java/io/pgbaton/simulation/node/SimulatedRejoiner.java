@@ -183,6 +183,10 @@ final class SimulatedRejoiner {
     }
 
     private void applyRemedy(StandbyDiagnosis finding, Target target) {
+        if (agent.interruptions() != target.interruptions() && !(finding instanceof StandbyDiagnosis.Compatible)) {
+            executor.done();
+            return;
+        }
         boolean recently = agent.log().view().term().equals(clonedUnder);
         long since = recently ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
         Repair repair =
