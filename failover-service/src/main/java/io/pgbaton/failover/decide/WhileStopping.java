@@ -24,6 +24,8 @@ public final class WhileStopping {
 
     private static final Duration FENCE_RESEND_INTERVAL = Duration.ofSeconds(2);
 
+    /// Covers the time between two checkpoints, in which the primary reports no progress.
+    private static final Duration CHECKPOINT_GAP = Duration.ofSeconds(5);
     /// How long open transactions in a pooler have to finish. New transactions wait for the same time.
     private static final Duration POOLER_PAUSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -90,7 +92,12 @@ public final class WhileStopping {
                 .map(heartbeat -> heartbeat.server().progress())
                 .filter(progress -> progress.advancedWithin(timeout))
                 .isPresent();
-        boolean timedOut = situation.phaseLasted(timeout) && !checkpointing;
+        Milestone advanced = Milestone.of(Milestone.Kind.WORK_ADVANCED);
+        if (checkpointing && situation.isDue(advanced, CHECKPOINT_GAP.dividedBy(2))) {
+            draft.mark(advanced);
+        }
+        boolean timedOut =
+                situation.phaseLasted(timeout) && !checkpointing && situation.isDue(advanced, CHECKPOINT_GAP);
         if (timedOut && isWritable()) {
             abort(
                     Reason.SWITCHOVER_TIMED_OUT,

@@ -272,11 +272,16 @@ final class MoveExecutor {
     /// The primary stays writable during the checkpoint before a switchover.
     private void checkpointAndFence(Move.Fence fence) {
         long bytes = fence.how() == Move.ShutdownMode.CLEAN ? CHECKPOINT_BYTES : 0;
+        long began = program.clock().nanos();
         work.run(
                 WorkProgress.Activity.CHECKPOINT,
                 bytes,
                 () -> server.isWritable() && agent.log().view().phase() instanceof Phase.Stopping,
                 complete -> {
+                    if (program.clock().nanos() > began) {
+                        // a heartbeat between this checkpoint and the shutdown has no progress
+                        agent.beat();
+                    }
                     if (complete || agent.log().view().phase() instanceof Phase.Stopping) {
                         fence(fence);
                     } else {
