@@ -146,10 +146,14 @@ class RequestedNodeTest {
     @Test
     void oldPrimaryResumesAfterFailedEmergencyPromotion() {
         world = SynchronousSetTest.world(3, SynchronousRules.Mode.STRICT, 1);
+        world.get(2).silent = true;
         losePrimaryAheadOf(2, 3);
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, LONG))
+                .isTrue();
         world.get(3).promotes = false;
         submitAndRestartService(new Request.AcceptLoss(THIRD));
         world.get(1).silent = false;
+        world.get(2).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(1), LONG)).isTrue();
     }
 

@@ -54,6 +54,7 @@ public final class ScriptedAgent {
     public long timeline = 1;
     public long lagBytes;
     public long lagMillis;
+    public long maxAdoptedView = Long.MAX_VALUE;
     /// While this is set, the node sends no response to an election.
     public @Nullable WorkProgress progress;
 
@@ -206,7 +207,7 @@ public final class ScriptedAgent {
                 cluster,
                 node,
                 new Heartbeat.Beat(boot, ++sequence, 500),
-                new Heartbeat.Standing(term, promised, fenced, view.version()),
+                new Heartbeat.Standing(term, promised, fenced, Math.min(view.version(), maxAdoptedView)),
                 new Heartbeat.Server(
                         state,
                         answers ? role : null,

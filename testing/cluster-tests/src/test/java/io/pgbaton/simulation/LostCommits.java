@@ -15,6 +15,7 @@ final class LostCommits {
     private @Nullable Wal acknowledged;
     private @Nullable Wal confirmed;
     private @Nullable Wal origin;
+    private boolean asynchronous;
     private boolean tampered;
     private boolean replaced;
     private long reported;
@@ -47,6 +48,7 @@ final class LostCommits {
     void committed(NodeId node, Wal record, boolean byStandbys) {
         if (node.equals(primary)) {
             acknowledged = record;
+            asynchronous = !byStandbys;
         }
         if (byStandbys) {
             confirmed = record;
@@ -69,6 +71,7 @@ final class LostCommits {
         primary = node;
         origin = log;
         acknowledged = log;
+        asynchronous = false;
         confirmed = null;
         replaced = false;
         reported = 0;
@@ -110,6 +113,7 @@ final class LostCommits {
         }
         primary = node;
         acknowledged = log;
+        asynchronous = false;
         reported = 0;
         reportedAtCall = 0;
     }
@@ -119,7 +123,7 @@ final class LostCommits {
             throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
                     + kept.end() + " to " + last.end());
         }
-        if (cause == Cause.AUTOMATIC && reportedAtCall - kept.end() > maximumLag) {
+        if (cause == Cause.AUTOMATIC && asynchronous && reportedAtCall - kept.end() > maximumLag) {
             throw new Violation(
                     "F6: n" + node + " was promoted automatically and lacks " + (reportedAtCall - kept.end())
                             + " bytes of the WAL that the old primary had reported; the limit is " + maximumLag);

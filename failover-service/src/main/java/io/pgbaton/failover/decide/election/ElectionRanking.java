@@ -21,8 +21,11 @@ import java.util.Map;
 record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswers answers, LeaseEndProof leaseEnd) {
 
     RankingResult ofStandbys(List<Candidate> standbys) {
-        return new CandidateRanking(situation.rules().maximumLag(), lag().end(), location(), initiator(), excluded())
-                .rank(standbys);
+        // the commit proof then excludes every standby that lacks an acknowledged commit
+        long limit = situation.state().leaseHistory().isFullySynchronous()
+                ? Long.MAX_VALUE
+                : situation.rules().maximumLag();
+        return new CandidateRanking(limit, lag().end(), location(), initiator(), excluded()).rank(standbys);
     }
 
     /// Ranks standbys and former primaries together, by WAL position.

@@ -38,10 +38,11 @@ public record LeaseHistory(
 
     /// The earlier synchronous sets. They apply until the primary adopts a version after `promoting`, the last
     /// version of its promotion. It does that only when its own synchronous standbys have all of its WAL. While it
-    /// has none, the last sets still apply, even if they contain only the primary itself.
-    public record Inherited(long promoting, List<ClusterPolicy.Synchronous> synchronous) {
+    /// has none, the last sets still apply, even if they contain only the primary itself. `asynchronous` is whether
+    /// some of the earlier commits may have waited for no standby.
+    public record Inherited(long promoting, List<ClusterPolicy.Synchronous> synchronous, boolean asynchronous) {
 
-        static final Inherited NOTHING = new Inherited(0, List.of());
+        static final Inherited NOTHING = new Inherited(0, List.of(), false);
 
         public Inherited {
             synchronous = List.copyOf(synchronous);
@@ -127,8 +128,7 @@ public record LeaseHistory(
             return new LeaseHistory(false, UNKNOWN.older, List.of(version));
         }
         if (!before.primary().equals(next.primary())) {
-            return new LeaseHistory(
-                    false, Term.NONE, List.of(version), new Inherited(next.version(), synchronous()), position);
+            return new LeaseHistory(false, Term.NONE, List.of(version), inheritedBy(next), position);
         }
         LeaseHistory extended =
                 with(version).adopted(next.policy().leaseTerms().acknowledged()).inheritIfPromoting(next);
@@ -148,7 +148,7 @@ public record LeaseHistory(
         List<ClusterPolicy.Synchronous> primary = first.primary().stream()
                 .map(node -> new ClusterPolicy.Synchronous(1, List.of(node)))
                 .toList();
-        return new Inherited(steady ? first.version() - 1 : first.version(), primary);
+        return new Inherited(steady ? first.version() - 1 : first.version(), primary, true);
     }
 
     private static boolean isRegistration(ClusterView before, ClusterView next) {
@@ -162,8 +162,12 @@ public record LeaseHistory(
     /// This also applies to a former primary.
     private LeaseHistory inheritIfPromoting(ClusterView next) {
         return next.phase() instanceof Phase.Promoting && !synchronous().isEmpty()
-                ? new LeaseHistory(claimed, older, versions, new Inherited(next.version(), synchronous()), position)
+                ? new LeaseHistory(claimed, older, versions, inheritedBy(next), position)
                 : this;
+    }
+
+    private Inherited inheritedBy(ClusterView promoting) {
+        return new Inherited(promoting.version(), synchronous(), !isFullySynchronous());
     }
 
     private LeaseHistory with(Version version) {
@@ -206,7 +210,7 @@ public record LeaseHistory(
     private Inherited inheritedAfter(int first) {
         boolean confirmed =
                 versions.isEmpty() || versions.get(first).synchronous().isPresent();
-        return confirmed ? Inherited.NOTHING : new Inherited(inherited.promoting(), untilVersion(first));
+        return confirmed ? Inherited.NOTHING : new Inherited(inherited.promoting(), untilVersion(first), true);
     }
 
     private List<ClusterPolicy.Synchronous> untilVersion(int first) {
@@ -259,6 +263,13 @@ public record LeaseHistory(
     /// Whether commits may currently wait for any standby.
     boolean hasSynchronousStandbys() {
         return versions.stream().anyMatch(version -> version.synchronous().isPresent());
+    }
+
+    /// Whether the synchronous sets have every acknowledged commit, because no asynchronous period is unaccounted for.
+    public boolean isFullySynchronous() {
+        return !inherited.asynchronous()
+                && !versions.isEmpty()
+                && versions.stream().allMatch(version -> version.synchronous().isPresent());
     }
 
     /// Every set of standbys that commits may have waited for.

@@ -142,6 +142,38 @@ public class SynchronousSetTest {
     }
 
     @Test
+    void unacknowledgedWalDoesNotCountAsLag() {
+        World world = world(3, SynchronousRules.Mode.STRICT, 1);
+        loseHostDuringBulkLoad(world);
+        assertThat(world.isSteady(2)).isTrue();
+    }
+
+    @Test
+    void lagLimitAppliesUntilPrimaryConfirmsSet() {
+        World world = world(2, SynchronousRules.Mode.ON, 1);
+        world.get(1).attached = List.of();
+        world.get(2).silent = true;
+        world.run(LONG);
+        world.get(2).silent = false;
+        world.run(LONG);
+        assertThat(set(world)).contains(any(0));
+
+        world.get(1).maxAdoptedView = world.view().version();
+        world.get(1).attached = List.of("n2:streaming");
+        world.run(LONG);
+        assertThat(set(world)).contains(any(1, 2));
+        loseHostDuringBulkLoad(world);
+        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().data()).containsValue("LAG_ABOVE_LIMIT");
+    }
+
+    private static void loseHostDuringBulkLoad(World world) {
+        world.get(1).lsn += 2 * World.RULES.maximumLag();
+        world.run(Duration.ofSeconds(1));
+        world.get(1).silent = true;
+        world.run(LONG);
+    }
+
+    @Test
     void lastNodeDegradesOrInStrictModeWaitsForOldPrimary() {
         World world = world(2, SynchronousRules.Mode.ON, 1);
         world.get(1).crash();

@@ -118,6 +118,20 @@ final class BusyDrills {
                         .allMatch(other -> other.server().files().wal.end() <= files.wal.end());
     }
 
+    /// The primary is lost with more unsent WAL than the lag limit allows. A synchronous cluster must fail over.
+    void lostWithUnacknowledgedLoad() {
+        faults.cutFromPeers(primary);
+        primary.server().load(3 * SimulationSettings.MAXIMUM_LAG);
+        run(1_000, 1_500);
+        primary.powerOff();
+        if (cluster.view().policy().commitsWaitFor().isPresent()) {
+            awaitSuccessor();
+        } else {
+            cluster.runUntil(SimulatedCluster::isHalted, LONG);
+        }
+        primary.boot();
+    }
+
     /// The new primary passes several checkpoints before the old one returns. A rewind must be enough.
     void rewindUnderLoad() {
         failOverWithDivergence();

@@ -329,6 +329,7 @@ public enum Drill {
     LOST_INSIDE_RECORD((cluster, _) -> new BusyDrills(cluster).lostInsideRecord()),
     REWIND_UNDER_LOAD((cluster, _) -> new BusyDrills(cluster).rewindUnderLoad()),
     REWIND_WITHOUT_WAL((cluster, _) -> new BusyDrills(cluster).rewindWithoutWal()),
+    LOST_WITH_UNACKNOWLEDGED_LOAD((cluster, _) -> new BusyDrills(cluster).lostWithUnacknowledgedLoad()),
     DETACHED_BEFORE_SHUTDOWN((cluster, _) -> new LifecycleDrills(cluster).detachedBeforeShutdown()),
     LOST_DURING_REINIT((cluster, _) -> new BusyDrills(cluster).lostDuringReinit()),
     NON_VOTER_REQUESTED((cluster, _) -> new RequestDrills(cluster).nonVoterRequested()),

@@ -131,6 +131,8 @@ public enum Mutation {
     FIXED_TAIL_TIMEOUT,
     /// F5a: the release of a switchover has the last observed position instead of the end of the WAL.
     FINAL_POSITION_NOT_REPORTED,
+    /// F5: the lag limit also excludes a standby that has every acknowledged commit.
+    LAG_LIMIT_DESPITE_PROOF,
     /// R2: an incomplete record beyond the fork counts as a divergence.
     PARTIAL_RECORD_DIVERGES,
     /// R2: a server whose recovery needs recycled WAL is not repaired.

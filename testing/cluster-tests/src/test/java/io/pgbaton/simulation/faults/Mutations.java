@@ -17,12 +17,14 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.run.Inbound;
+import io.pgbaton.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class Mutations {
     private final Set<Mutation> all = EnumSet.noneOf(Mutation.class);
 
     private Heartbeat.@Nullable Standing lastOfPrimary;
+    private long primaryEnd;
     private Optional<ClusterPolicy.Synchronous> adoptedSet = Optional.empty();
 
     public Mutations(Set<Mutation> mutations) {
@@ -200,6 +203,11 @@ public final class Mutations {
         if (has(Mutation.EVERY_SET_REQUIRED) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, refusedOutsideAdoptedSet(report, view));
         }
+        if (has(Mutation.LAG_LIMIT_DESPITE_PROOF)
+                && view.policy().commitsWaitFor().isPresent()
+                && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
+            return new Inbound.ReportIn(partition, refusedBeyondLagLimit(report));
+        }
         boolean anyAgent = has(Mutation.ANY_AGENT) || (has(Mutation.FIRST_AGENT_KEPT) && view.version() == 0);
         if (anyAgent && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, withoutInstallation(report));
@@ -348,6 +356,18 @@ public final class Mutations {
         return report instanceof FreezeAnswer answer
                         && answer.position() != null
                         && adoptedSet.filter(set -> !set.has(answer.node())).isPresent()
+                ? FreezeAnswer.refused(answer.cluster(), answer.node(), answer.term(), answer.position(), "mutation")
+                : report;
+    }
+
+    private Report refusedBeyondLagLimit(Report report) {
+        if (report instanceof Heartbeat heartbeat) {
+            PrimaryPosition.of(heartbeat)
+                    .ifPresent(position -> primaryEnd = position.written().bytes());
+        }
+        return report instanceof FreezeAnswer answer
+                        && answer.position() != null
+                        && primaryEnd - answer.position().furthest().bytes() > SimulationSettings.MAXIMUM_LAG
                 ? FreezeAnswer.refused(answer.cluster(), answer.node(), answer.term(), answer.position(), "mutation")
                 : report;
     }

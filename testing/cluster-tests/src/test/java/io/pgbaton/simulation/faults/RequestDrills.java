@@ -9,7 +9,7 @@ import io.pgbaton.simulation.Violation;
 import java.time.Duration;
 import java.util.List;
 
-/// The drills for requests that name a node (rules F12, P6). Each adds the standby that it names.
+/// The drills for requests that name a node (rules F12, P6). Each adds two standbys, and names the second.
 final class RequestDrills {
 
     private static final Duration LONG = Duration.ofSeconds(90);
@@ -18,14 +18,16 @@ final class RequestDrills {
     private final Faults faults;
     private final SimulatedHost primary;
     private final SimulatedHost named;
+    private final SimulatedHost spare;
 
     RequestDrills(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.faults = new Faults(cluster, List.of());
         this.primary = cluster.host(cluster.primary());
+        this.spare = cluster.addStandby();
         this.named = cluster.addStandby();
         cluster.runUntilAllStreaming();
-        // the new standby joins the synchronous set
+        // the new standbys join the synchronous set
         run(8_000, 9_000);
     }
 
@@ -35,7 +37,7 @@ final class RequestDrills {
         halt();
         cluster.submit(new Request.AcceptLoss(named.node()));
         cluster.runUntil(_ -> named.server().isWritable() && cluster.view().isPrimary(named.node()), LONG);
-        primary.boot();
+        cluster.hosts().forEach(SimulatedHost::boot);
         restorePriorities();
     }
 
@@ -75,12 +77,16 @@ final class RequestDrills {
         cluster.runUntil(SimulatedCluster::isHealthy, LONG);
     }
 
-    /// Loses the primary while all standbys are beyond the lag limit.
+    /// Loses the primary while all standbys are beyond the lag limit. With synchronous replication, a halt also
+    /// requires the loss of a standby.
     private void halt() {
         faults.cutFromPeers(primary);
         primary.server().load(3 * SimulationSettings.MAXIMUM_LAG);
         run(1_000, 1_500);
         primary.powerOff();
+        if (cluster.view().policy().commitsWaitFor().isPresent()) {
+            spare.powerOff();
+        }
         cluster.network().heal();
         cluster.runUntil(SimulatedCluster::isHalted, LONG);
     }
