@@ -141,7 +141,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         losses.replaced();
     }
 
-    /// Records that a node's state directory was replaced with an older copy.
+    /// Records that a node's state directory or data directory was replaced with an older copy.
     public void stateOutdated(NodeId node) {
         waste.stateOutdated(node);
     }

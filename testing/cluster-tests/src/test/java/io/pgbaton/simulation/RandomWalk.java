@@ -2,6 +2,7 @@ package io.pgbaton.simulation;
 
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.faults.BusyDatabase;
@@ -10,6 +11,7 @@ import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
+import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -145,7 +147,7 @@ public final class RandomWalk {
     }
 
     /// Another round of faults, under a bulk load.
-    private static void load(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+    private void load(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
         BusyDatabase database = new BusyDatabase(cluster, faults);
         awaitSynchronousSet(cluster);
         database.start();
@@ -163,7 +165,7 @@ public final class RandomWalk {
     }
 
     /// Another round of faults, during which an operator restarts, restores, upgrades and removes the cluster.
-    private static void operate(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+    private void operate(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
         Operator operator = new Operator(cluster);
         Runnable turn = () -> {
             if (shape.percent(30)) {
@@ -187,7 +189,16 @@ public final class RandomWalk {
         }
     }
 
-    private static void recover(SimulatedCluster cluster) {
+    /// Rule O6 requires an operator if the decision log is lost and no node has stored the view of the active term.
+    private static boolean isLatestViewLost(SimulatedCluster cluster) {
+        Term term = cluster.view().term();
+        List<NodeDisk> disks = cluster.hosts().stream().map(SimulatedHost::disk).toList();
+        return cluster.isLogLost()
+                && disks.stream().anyMatch(disk -> disk.standing.term().equals(term))
+                && disks.stream().allMatch(disk -> disk.view != null && term.isAbove(disk.view.term()));
+    }
+
+    private void recover(SimulatedCluster cluster) {
         Predicate<SimulatedCluster> recovered = each -> each.isHealthy() || each.isHalted();
         if (!cluster.reaches(recovered, RECOVERY)
                 && cluster.view().phase() instanceof Phase.Freezing freezing
@@ -196,7 +207,7 @@ public final class RandomWalk {
             cluster.submit(new Request.AcceptLoss(null));
             cluster.reaches(recovered, RECOVERY);
         }
-        if (!recovered.test(cluster)) {
+        if (!recovered.test(cluster) && !(drill.isEmpty() && isLatestViewLost(cluster))) {
             throw new Violation(
                     "V4: not healthy " + RECOVERY.toSeconds() + " s after the last fault: " + cluster.condition());
         }

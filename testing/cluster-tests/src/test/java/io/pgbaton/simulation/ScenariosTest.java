@@ -134,6 +134,8 @@ class ScenariosTest {
         SimulatedCluster cluster = cluster(seed);
         SimulatedHost old = cluster.host(cluster.primary());
 
+        // after a kill, the target can lack commits, and the old primary then resumes (rule F12)
+        old.disk().cleanShutdownPercent = 100;
         cluster.submit(new Request.Switchover(new NodeId(3)));
         cluster.runUntil(anotherIsWritable(old.node()), SOON);
         cluster.runUntil(SimulatedCluster::isHealthy, SOON);

@@ -301,6 +301,10 @@ public final class SimulatedCluster {
                 + " term " + standing.term() + " promised " + standing.promised() + " fenced " + standing.fenced();
     }
 
+    boolean isLogLost() {
+        return world.logged().lost();
+    }
+
     public boolean isHalted() {
         return view().phase() instanceof Phase.Halted;
     }

@@ -26,7 +26,7 @@ final class WastedWork {
         return clones;
     }
 
-    /// An agent with an outdated state directory cannot prove the origin of its timeline, so it may clone (rule R4).
+    /// An agent whose state and data differ in age cannot prove the origin of its timeline, and may clone (rule R4).
     void stateOutdated(NodeId node) {
         outdated.add(node);
     }

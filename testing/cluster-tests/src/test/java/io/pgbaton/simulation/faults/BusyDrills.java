@@ -89,6 +89,7 @@ final class BusyDrills {
     /// The checkpoint before a switchover outlasts the switchover timeout.
     void longCheckpoint() {
         primary.disk().bytesPerSecond = SLOW;
+        primary.disk().cleanShutdownPercent = 100;
         cluster.submit(new Request.Switchover(added.node()));
         require(
                 cluster.reaches(_ -> added.server().isWritable(), LONG),

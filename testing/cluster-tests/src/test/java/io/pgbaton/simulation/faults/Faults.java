@@ -387,6 +387,7 @@ public final class Faults {
                     && !files.isRebuildIncomplete
                     && files.system.equals(backup.system)) {
                 cluster.invariants().backupRestored();
+                cluster.invariants().stateOutdated(host.node());
                 host.server().kill();
                 host.server().files().replaceWith(backup);
             }

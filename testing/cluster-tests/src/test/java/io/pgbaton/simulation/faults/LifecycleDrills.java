@@ -152,7 +152,10 @@ final class LifecycleDrills {
         standbys.forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
         run(600, 900);
         cluster.submit(new Request.Switchover(null));
-        cluster.runUntil(each -> each.view().phase() instanceof Phase.Freezing, LONG);
+        cluster.runUntil(
+                each -> each.view().phase() instanceof Phase.Freezing
+                        || each.view().phase() instanceof Phase.Promoting,
+                LONG);
         if (cluster.chance().percent(50)) {
             cluster.network().heal();
         }

@@ -303,7 +303,8 @@ final class MoveExecutor {
 
     private void shutDown(Move.Fence fence) {
         SeededRandom chance = env.world().chance();
-        boolean completes = server.program().isRunning() && chance.percent(90);
+        boolean completes =
+                server.program().isRunning() && chance.percent(env.host().disk().cleanShutdownPercent);
         boolean handover = fence.how() == Move.ShutdownMode.CLEAN;
         Runnable stop = () -> {
             if (completes) {

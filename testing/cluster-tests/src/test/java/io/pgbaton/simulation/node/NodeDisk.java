@@ -47,6 +47,8 @@ public final class NodeDisk {
     public long writeLatency = MILLION;
     /// The speed of a WAL scan, a WAL tail copy and a checkpoint.
     public long bytesPerSecond = SimulatedReplay.INSTANT;
+    /// How often a shutdown completes before the agent kills the server.
+    public int cleanShutdownPercent = 90;
     /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 
