@@ -95,7 +95,9 @@ final class RejoinProcedure {
         }
         Optional<TimelineComparison.Plan> plan =
                 steps.timelines().plan(new TimelineComparison.Target(move.upstream(), false), scope);
-        return plan.isEmpty() ? MoveResult.PREEMPTED : rejoin(move, plan.get(), scope);
+        return plan.isEmpty()
+                ? MoveResult.PREEMPTED
+                : applyRemedy(steps.inspection().inspect(plan.get(), scope), move, plan.get(), scope);
     }
 
     private boolean isRecovering() {
@@ -129,10 +131,9 @@ final class RejoinProcedure {
                 : finish(attached, attempt.upstream(), "");
     }
 
-    /// Continues with a server that is running and has replayed all of its local WAL.
-    MoveResult rejoin(Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
+    /// Repairs a running server whose timelines were compared in `plan`.
+    MoveResult applyRemedy(StandbyDiagnosis diagnosis, Move.Rejoin move, TimelineComparison.Plan plan, MoveScope scope)
             throws SQLException, IOException {
-        StandbyDiagnosis diagnosis = steps.inspection().inspect(plan, scope);
         return scope.isCancelled()
                 ? MoveResult.PREEMPTED
                 : applyRemedy(diagnosis, new Attempt(move, Optional.of(plan), scope));

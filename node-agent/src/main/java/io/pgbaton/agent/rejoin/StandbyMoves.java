@@ -158,8 +158,10 @@ public final class StandbyMoves {
             if (!plan.get().isCompatible()) {
                 return procedure.rejoin(rejoin, scope);
             }
-            if (!plan.get().isDirect() && wal.missingWal(plan.get(), scope).isPresent()) {
-                return procedure.rejoin(rejoin, plan.get(), scope);
+            Optional<StandbyDiagnosis> missing =
+                    plan.get().isDirect() ? Optional.empty() : wal.missingWal(plan.get(), scope);
+            if (missing.isPresent()) {
+                return procedure.applyRemedy(missing.get(), rejoin, plan.get(), scope);
             }
             Term previousTerm = cluster.durable().current().term();
             MoveResult attached = attachment.attach(plan.get(), scope);

@@ -48,7 +48,12 @@ class CascadeTest {
             await("the row")
                     .atMost(TIMEOUT)
                     .until(() -> third.server.query("SELECT count(*) FROM t").equals("2"));
-            assertThat(cluster.awaitEvent(3, EventKind.NODE_REJOIN).outcome().details())
+            cluster.awaitEvent(3, EventKind.NODE_REJOIN);
+            assertThat(cluster.events(3, EventKind.NODE_REJOIN)).hasSize(1);
+            assertThat(cluster.events(3, EventKind.NODE_REJOIN)
+                            .getFirst()
+                            .outcome()
+                            .details())
                     .startsWith("Rejoined as a standby of n1, n2 has already removed the WAL from ")
                     .endsWith("; catching up from the primary first");
             assertThat(third.log()).doesNotContain("Cloning this node again", "cloned again");
