@@ -1,9 +1,5 @@
 package io.pgbaton.agent.postgres;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -25,10 +21,8 @@ final class IdleTimer {
 
     /// Watches the checkpointer, which does the work of a shutdown.
     static IdleTimer ofCheckpointer(DataDirectory directory) {
-        return new IdleTimer(
-                () -> directory.postmaster().flatMap(postmaster -> ProcessHandle.of(postmaster.pid())).stream()
-                        .flatMap(ProcessHandle::children)
-                        .filter(child -> read(child, "cmdline").contains(": checkpointer")));
+        return new IdleTimer(() -> ProcessFiles.serverProcesses(directory)
+                .filter(child -> ProcessFiles.read(child.pid(), "cmdline").contains(": checkpointer")));
     }
 
     boolean isIdleFor(Duration timeout) {
@@ -46,18 +40,10 @@ final class IdleTimer {
 
     /// A series of `fsync` calls shows only in the context switches of a process that waits for the disk.
     private static String countersOf(ProcessHandle process) {
-        String status = read(process, "status");
+        String status = ProcessFiles.read(process.pid(), "status");
         List<String> switches = status.lines()
                 .filter(line -> line.startsWith("voluntary_ctxt_switches") && status.contains("(disk sleep)"))
                 .toList();
-        return read(process, "io") + process.info().totalCpuDuration() + switches;
-    }
-
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return ""; // The process has exited.
-        }
+        return ProcessFiles.read(process.pid(), "io") + process.info().totalCpuDuration() + switches;
     }
 }

@@ -3,12 +3,10 @@ package io.pgbaton.agent.postgres.wal;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.postgres.ProcessFiles;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +70,8 @@ public final class StartupProcess {
     /// A process that is running or reading from disk is busy with the segment, however long that takes.
     private boolean isWaiting(Title title) {
         return title.waiting()
-                || (read(title.pid(), "status").contains("(sleeping)") && !continuesAfter(title.segment()));
+                || (ProcessFiles.read(title.pid(), "status").contains("(sleeping)")
+                        && !continuesAfter(title.segment()));
     }
 
     /// A file with the right name may be a recycled segment with old content.
@@ -94,21 +93,11 @@ public final class StartupProcess {
     }
 
     private Optional<Title> title() {
-        return directory.postmaster().flatMap(postmaster -> ProcessHandle.of(postmaster.pid())).stream()
-                .flatMap(ProcessHandle::children)
-                .flatMap(child -> TITLE.matcher(read(child.pid(), "cmdline"))
+        return ProcessFiles.serverProcesses(directory)
+                .flatMap(child -> TITLE.matcher(ProcessFiles.read(child.pid(), "cmdline"))
                         .results()
                         .map(title -> new Title(child.pid(), title.group(1).startsWith("waiting"), title.group(2))))
                 .findFirst();
-    }
-
-    private static String read(long pid, String file) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(pid), file), StandardCharsets.ISO_8859_1)
-                    .replace('\0', ' ');
-        } catch (IOException e) {
-            return "";
-        }
     }
 
     private Optional<Long> segmentSize() {
