@@ -1,10 +1,7 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.postgres.DataDirectory;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.pgbaton.agent.postgres.ProcessFiles;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,17 +16,21 @@ public final class ProcessActivity {
 
     private static final long BUSY_BYTES = 32 * 1024;
     private static final Duration BUSY_CPU = Duration.ofMillis(20);
+    /// A process that only computes for longer than this is assumed to be in an endless loop.
+    private static final long MAX_COMPUTING_NANOS = Duration.ofMinutes(10).toNanos();
+
     private static final Pattern TRANSFERRED = Pattern.compile("[rw]char: (\\d+)");
     private static final Pattern SWITCHES = Pattern.compile("\\nvoluntary_ctxt_switches:\\s+(\\d+)");
 
     private final DataDirectory directory;
     private final Pattern name;
     private @Nullable ProcessHandle process;
-    private Counters last = new Counters(0, Duration.ZERO, 0);
+    private Counters last = new Counters(0, Duration.ZERO, 0, false);
     private long sampledAt = System.nanoTime();
+    private long computingSince = sampledAt;
     private int busySamples;
 
-    private record Counters(long bytes, Duration cpu, long switches) {}
+    record Counters(long bytes, Duration cpu, long switches, boolean waitsForDisk) {}
 
     /// `name` is the process type in the title, such as `startup` or `checkpointer`.
     public ProcessActivity(DataDirectory directory, String name) {
@@ -41,7 +42,10 @@ public final class ProcessActivity {
     public boolean isBusy() {
         if (System.nanoTime() - sampledAt >= INTERVAL_NANOS) {
             sampledAt = System.nanoTime();
-            busySamples = find().filter(this::hasWorked).isPresent() ? busySamples + 1 : 0;
+            busySamples = find().filter(found -> hasWorked(countersOf(found), sampledAt))
+                            .isPresent()
+                    ? busySamples + 1
+                    : 0;
         }
         return busySamples >= BUSY_SAMPLES;
     }
@@ -51,24 +55,31 @@ public final class ProcessActivity {
         return find().map(found -> read(found, "cmdline")).orElse("");
     }
 
-    private boolean hasWorked(ProcessHandle found) {
-        Counters before = last;
-        String status = read(found, "status");
-        last = new Counters(
-                sum(TRANSFERRED, read(found, "io")),
-                found.info().totalCpuDuration().orElse(Duration.ZERO),
-                sum(SWITCHES, status));
+    /// Records a sample that was taken at `nanos`, and returns whether the process has worked since the previous one.
+    boolean hasWorked(Counters current, long nanos) {
         // Syncing files transfers no bytes. Unlike on a hung disk, the process keeps waking up.
-        boolean syncing = status.contains("(disk sleep)") && last.switches() != before.switches();
-        return syncing
-                || last.bytes() - before.bytes() >= BUSY_BYTES
-                || last.cpu().minus(before.cpu()).compareTo(BUSY_CPU) >= 0;
+        boolean syncing = current.waitsForDisk() && current.switches() != last.switches();
+        boolean usesDisk = syncing || current.bytes() - last.bytes() >= BUSY_BYTES;
+        boolean computes = current.cpu().minus(last.cpu()).compareTo(BUSY_CPU) >= 0;
+        last = current;
+        if (usesDisk || !computes) {
+            computingSince = nanos;
+        }
+        return usesDisk || (computes && nanos - computingSince < MAX_COMPUTING_NANOS);
+    }
+
+    private static Counters countersOf(ProcessHandle process) {
+        String status = read(process, "status");
+        return new Counters(
+                sum(TRANSFERRED, read(process, "io")),
+                process.info().totalCpuDuration().orElse(Duration.ZERO),
+                sum(SWITCHES, status),
+                status.contains("(disk sleep)"));
     }
 
     private Optional<ProcessHandle> find() {
         if (process == null || !process.isAlive()) {
-            process = directory.postmaster().flatMap(postmaster -> ProcessHandle.of(postmaster.pid())).stream()
-                    .flatMap(ProcessHandle::children)
+            process = ProcessFiles.serverProcesses(directory)
                     .filter(child -> name.matcher(read(child, "cmdline")).find())
                     .findAny()
                     .orElse(null);
@@ -85,12 +96,6 @@ public final class ProcessActivity {
 
     /// Reads the file of the main thread, whose counters exclude child processes such as `restore_command`.
     private static String read(ProcessHandle process, String file) {
-        String pid = Long.toString(process.pid());
-        try {
-            return Files.readString(Path.of("/proc", pid, "task", pid, file), StandardCharsets.ISO_8859_1)
-                    .replace('\0', ' ');
-        } catch (IOException e) {
-            return ""; // The process has exited.
-        }
+        return ProcessFiles.read(process.pid(), "task/" + process.pid() + "/" + file);
     }
 }
