@@ -8,6 +8,7 @@ import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.RequestedCheckpoint;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.report.Role;
@@ -81,8 +82,8 @@ final class ServiceActions {
     }
 
     private Postgres.Outcome checkpoint() throws SQLException {
-        server.postgres().checkpoint(server.timeouts().shutdown());
-        return Postgres.Outcome.done("checkpoint completed");
+        return RequestedCheckpoint.run(
+                server.postgres(), server.directory(), server.timeouts().shutdown());
     }
 
     /// Restarts a standby with its current configuration. A primary is only ever stopped by a fence.

@@ -46,6 +46,29 @@ class ServiceCommandsTest {
     }
 
     @Test
+    void checkpointFailsOnlyWithoutProgressAndLeavesNoSession(KafkaBroker broker) {
+        try (TestCluster cluster = new TestCluster(broker)) {
+            TestNode primary = cluster.primary(1, "shutdown_check_timeout = 5");
+            sendCommand(cluster, primary, ServiceAction.CHECKPOINT, "working");
+            assertThat(cluster.awaitEvent(1, EventKind.NODE_SERVICE).outcome().details())
+                    .endsWith("checkpoint completed");
+
+            Signal.STOP.sendTo(primary.server.processes().withTitle("checkpointer"));
+            sendCommand(cluster, primary, ServiceAction.CHECKPOINT, "stopped");
+
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(cluster.events(1, EventKind.NODE_SERVICE)
+                                .getLast()
+                                .outcome()
+                                .details())
+                        .endsWith("the checkpointer made no progress for 5 s");
+                assertThat(primary.server.query("SELECT count(*) FROM pg_stat_activity WHERE query = 'CHECKPOINT'"))
+                        .isEqualTo("0");
+            });
+        }
+    }
+
+    @Test
     void restartsStandbyOnceAndNeverPrimary(KafkaBroker broker) {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1);
