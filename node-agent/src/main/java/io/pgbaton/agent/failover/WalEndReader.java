@@ -34,6 +34,7 @@ final class WalEndReader {
                 return end;
             }
             // If replay has overtaken the scan, a restartpoint may have removed the segment at which the scan ended.
+            // Each repetition requires progress of replay, so the loop ends with the recovery at the latest.
             status = query.run();
             if (ElectionResponder.position(status).replayed().compareTo(end.furthest()) <= 0) {
                 return end;

@@ -168,6 +168,22 @@ class TroubleDetectorTest {
                 });
     }
 
+    @Test
+    void standbyThatReplaysLocalWalIsNotDetached() {
+        assertThat(reason(replayedTo(1 << 20), 0)).isEmpty();
+        assertThat(reason(replayedTo(2 << 20), ServerProblemDetector.DETACHED_MILLIS))
+                .isEmpty();
+        assertThat(reason(replayedTo(2 << 20), 2 * ServerProblemDetector.DETACHED_MILLIS))
+                .contains(Reason.STANDBY_DETACHED);
+    }
+
+    private static Observation replayedTo(long position) {
+        Heartbeat.Wal wal = new Heartbeat.Wal(new Timeline(1), null, null, null, new Lsn(position));
+        ServerStatus.Receiver receiver = new ServerStatus.Receiver("host=n1", null, 10L, null, 0L, false);
+        ServerStatus status = new ServerStatus(Role.STANDBY, 150_000, wal, receiver, List.of(), "");
+        return new Observation(ServerState.RUNNING, Role.STANDBY, null, status, 0L);
+    }
+
     private static Observation delayed(@Nullable String receiver) {
         return running(Role.STANDBY, new ServerStatus.Receiver("host=n1", receiver, 10L, 4_096L, 0L, true));
     }

@@ -3,6 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.decide.WalEnd;
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
@@ -100,13 +101,16 @@ class ReplayBacklogTest {
             cluster.promote(2, null);
             assertThat(second.server.query("SELECT count(*) FROM bulk")).isEqualTo("40000");
 
-            // the release of a switchover includes a commit after the last observation
-            Lsn lastCommit = Lsn.parse(second.server.query("SELECT pg_logical_emit_message(true, 'last', '')"));
+            // the release of a switchover includes the shutdown checkpoint, which no observation can have seen
             cluster.stopForSwitchover(1);
+            Lsn checkpoint = new DataDirectory(second.server.dataDirectory())
+                    .control()
+                    .orElseThrow()
+                    .checkpoint();
             Heartbeat.Wal released =
                     Objects.requireNonNull(cluster.last(2).server().wal());
             assertThat(Objects.requireNonNullElse(released.written(), released.replayed()))
-                    .isGreaterThan(lastCommit);
+                    .isGreaterThan(checkpoint);
         }
     }
 
