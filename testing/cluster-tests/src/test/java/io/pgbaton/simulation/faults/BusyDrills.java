@@ -1,5 +1,7 @@
 package io.pgbaton.simulation.faults;
 
+import io.pgbaton.agent.decide.PromotionStep;
+import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
@@ -164,6 +166,74 @@ final class BusyDrills {
                 cluster.reaches(_ -> added.server().isUp(), Duration.ofSeconds(20)),
                 "R2: a reinitialization kept a standby out of an election");
         awaitSuccessor();
+        primary.boot();
+    }
+
+    /// A standby returns after an asynchronous failover with diverged WAL that it has not replayed.
+    void divergedButNotReplayed() {
+        if (cluster.view().policy().commitsWaitFor().isPresent()) {
+            return; // a synchronous cluster waits for that standby instead
+        }
+        added.server().replay().limitTo(SLOW / 10);
+        run(3_000, 4_000);
+        loadOnlyToAdded();
+        primary.powerOff();
+        added.powerOff();
+        awaitSuccessor();
+        added.boot();
+        cluster.runUntil(
+                _ -> cluster.host(cluster.primary())
+                        .server()
+                        .files()
+                        .wal
+                        .contains(added.server().files().wal),
+                Duration.ofMinutes(10));
+        require(cluster.invariants().clones() == 0, "R2: a standby was cloned for WAL that it had not replayed");
+        added.server().replay().limitTo(BACKLOG);
+        primary.boot();
+    }
+
+    /// A candidate crashes before the view records its timeline. While a synchronous cluster is halted, the other
+    /// standbys stream that timeline, and one of them is then promoted.
+    void unrecordedTimelineInherited() {
+        cluster.invariants().stepHook((node, step) -> {
+            if (step instanceof PromotionStep.Call) {
+                faults.cutFromKafka(cluster.host(node));
+            }
+        });
+        primary.powerOff();
+        awaitSuccessor();
+        cluster.invariants().stepHook((_, _) -> {});
+        SimulatedHost candidate = cluster.host(cluster.primary());
+        candidate.server().kill();
+        run(20_000, 21_000);
+        candidate.powerOff();
+        if (cluster.isHalted()) {
+            cluster.submit(new Request.AcceptLoss(null));
+        }
+        awaitSuccessor();
+        run(2_000, 3_000);
+        candidate.boot();
+        primary.boot();
+    }
+
+    /// An operator clears `synchronous_standby_names`. Later, the primary is cut off from its standbys and is lost.
+    void synchronousSetCleared() {
+        if (cluster.view().policy().commitsWaitFor().isEmpty()) {
+            return;
+        }
+        // commits are asynchronous until the agent reverts the change
+        cluster.invariants()
+                .excuse(
+                        primary.node(),
+                        cluster.scheduler().now() + Duration.ofSeconds(2).toNanos());
+        primary.server().commits().waitFor(new ClusterPolicy.Synchronous(0, List.of()));
+        run(3_000, 4_000);
+        faults.cutFromPeers(primary);
+        run(500, 1_000);
+        primary.powerOff();
+        awaitSuccessor();
+        require(cluster.invariants().lostCommits() == 0, "S3: commits were lost after a manual change of the set");
         primary.boot();
     }
 

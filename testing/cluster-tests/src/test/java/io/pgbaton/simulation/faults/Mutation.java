@@ -139,6 +139,12 @@ public enum Mutation {
     STUCK_START_IGNORED,
     /// R2: a reinitialization continues although an election needs the old data.
     REINIT_IGNORES_ELECTION,
+    /// R2: a node is cloned if `pg_rewind` finds the fork but requires no rewind.
+    UNAPPLIED_WAL_CLONED,
+    /// R4: the timeline of a promotion that the view did not record is never compared with the primary's.
+    CRASHED_PROMOTION_CLONED,
+    /// S3: a manual change of `synchronous_standby_names` stays in effect.
+    MANUAL_SET_KEPT,
     /// R3: no WAL is retained for absent nodes.
     NO_RETENTION,
     /// F12: an election ignores the node that its request names.

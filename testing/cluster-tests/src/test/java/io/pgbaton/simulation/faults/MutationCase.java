@@ -87,6 +87,10 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
                     Set.of(Mutation.FINAL_POSITION_NOT_REPORTED), Optional.of(Drill.DETACHED_BEFORE_SHUTDOWN), 100),
             new MutationCase(
                     Set.of(Mutation.LAG_LIMIT_DESPITE_PROOF), Optional.of(Drill.LOST_WITH_UNACKNOWLEDGED_LOAD), 10),
+            new MutationCase(Set.of(Mutation.UNAPPLIED_WAL_CLONED), Optional.of(Drill.DIVERGED_BUT_NOT_REPLAYED), 10),
+            new MutationCase(Set.of(Mutation.MANUAL_SET_KEPT), Optional.of(Drill.SYNCHRONOUS_SET_CLEARED), 10),
+            new MutationCase(
+                    Set.of(Mutation.CRASHED_PROMOTION_CLONED), Optional.of(Drill.UNRECORDED_TIMELINE_INHERITED), 10),
             new MutationCase(Set.of(Mutation.NO_RETENTION), Optional.of(Drill.REWIND_UNDER_LOAD), 10),
             new MutationCase(Set.of(Mutation.STUCK_START_IGNORED), Optional.of(Drill.REWIND_WITHOUT_WAL), 10),
             new MutationCase(Set.of(Mutation.WAL_FILES_NOT_READ), Optional.empty(), 150),

@@ -134,6 +134,9 @@ final class MoveExecutor {
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
             lineage.update();
+            if (agent.log().isSelfPrimary()) {
+                commits.revertManualChange();
+            }
             if (agent.observed().streams()) {
                 rejoiner.onStreaming();
             }

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.Wal;
 import java.util.Optional;
@@ -67,7 +68,10 @@ final class SimulatedLineage {
         TimelineHistory ours = history(env.host().server().files());
         Lineage.Comparison kinship = known.compare(agent.log().view().reign().opened(), ours, theirs, trusting);
         if (kinship instanceof Lineage.Comparison.Undetermined untold) {
-            kinship = untold.resolve(isSameWal(theirs, upstream.wal));
+            boolean skipped = env.world().mutations().has(Mutation.CRASHED_PROMOTION_CLONED)
+                    && untold.unexplained()
+                    && untold.local().term().isAbove(Term.NONE);
+            kinship = untold.resolve(!skipped && isSameWal(theirs, upstream.wal));
         }
         return kinship instanceof Lineage.Comparison.Different(var opened) ? Optional.of(opened) : Optional.empty();
     }

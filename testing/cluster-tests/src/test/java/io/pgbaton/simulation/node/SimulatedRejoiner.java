@@ -208,7 +208,9 @@ final class SimulatedRejoiner {
 
     /// A rewind that found nothing to do has changed nothing, so the result is checked.
     private void rewind(Target target) {
-        if (!env.host().disk().noOpRewind) {
+        boolean misread = env.world().mutations().has(Mutation.UNAPPLIED_WAL_CLONED)
+                && server.files().requiresNoRewindTo(target.source().files());
+        if (!env.host().disk().noOpRewind && !misread) {
             Term term = agent.log().view().term();
             replaceFiles(target, files -> {
                 server.files().rewindTo(files);

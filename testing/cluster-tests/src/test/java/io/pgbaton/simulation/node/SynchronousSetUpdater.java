@@ -52,6 +52,13 @@ final class SynchronousSetUpdater {
                 || server.commits().countHaving(wanted, end) >= wanted.required();
     }
 
+    /// Called on a primary. Restores the set that this agent configured.
+    void revertManualChange() {
+        if (configured != null && server.isWritable() && !mutations.has(Mutation.MANUAL_SET_KEPT)) {
+            configure(configured);
+        }
+    }
+
     /// Configures a standby or candidate, so that its first commit as primary is already synchronous.
     void prepare(ClusterView view) {
         active = null;

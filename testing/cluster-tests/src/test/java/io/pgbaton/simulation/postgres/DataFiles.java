@@ -102,8 +102,20 @@ public final class DataFiles {
         return restartpoint < keptFrom;
     }
 
-    /// Runs `pg_rewind`. Recovery then needs the source's WAL from the point of divergence.
+    /// Whether the WAL after the fork has changed no data page, so that `pg_rewind` has nothing to undo.
+    public boolean requiresNoRewindTo(DataFiles source) {
+        Wal fork = wal.fork(source.wal);
+        return role == Role.STANDBY && fork.timeline() == timeline && consistentAt <= fork.end();
+    }
+
+    /// Runs `pg_rewind`, or erases the WAL after the fork if that is enough. Recovery then needs the source's WAL from
+    /// the point of divergence.
     public void rewindTo(DataFiles source) {
+        if (requiresNoRewindTo(source)) {
+            store(wal.fork(source.wal));
+            isRebuildIncomplete = false;
+            return;
+        }
         long fork = wal.fork(source.wal).end();
         replaceWith(source);
         restartpoint = fork;
