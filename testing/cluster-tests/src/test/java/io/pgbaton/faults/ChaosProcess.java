@@ -58,6 +58,9 @@ final class ChaosProcess {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-Xmx192m",
                     "-XX:+UseSerialGC",
+                    // as in ./bench: only the logins of the pooled clients need the C2 compiler
+                    "-XX:TieredStopAtLevel=" + (String.join(" ", arguments).contains("pooler") ? 4 : 1),
+                    "-Dpgbaton.cached=cli,agent,failover",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
                     "-Dpgbaton.repository=" + REPOSITORY,

@@ -88,6 +88,8 @@ final class Sandbox {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dpgbaton.cached=cli,agent,failover",
                 "-Dpgbaton.repository=" + REPOSITORY,
                 "-cp",
