@@ -307,6 +307,17 @@ class EveryCommandTest {
 
     @Test
     @Order(8)
+    void reinitializesRunningStandby() throws IOException, InterruptedException {
+        Path stray = Files.createFile(sandbox.dataDirectory(3).resolve("base").resolve("stray"));
+
+        assertThat(succeeds("node reinit --node-id 3").output()).contains("node 3 is a standby of orders");
+
+        assertThat(stray).doesNotExist();
+        awaitHealthy();
+    }
+
+    @Test
+    @Order(8)
     void unregistersAndRegistersStandby() throws IOException, InterruptedException {
         succeeds("standby unregister --node-name n3");
         assertThat(pgbaton("standby switchover --to 3").errors())
