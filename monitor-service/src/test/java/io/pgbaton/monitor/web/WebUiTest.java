@@ -161,6 +161,13 @@ class WebUiTest {
         isVisible("[data-testid=decision][data-kind=FAILOVER] .steps");
         isVisible("#chart canvas");
         isVisible("[data-testid=event][data-kind=slot_dropped]");
+        isVisible(".node .wide dd");
+        assertThat(page.evaluate("""
+                () => {
+                  const value = document.querySelector('.node .wide dd');
+                  value.textContent = 'copying WAL from the old primary, 43 %, about 2 min left';
+                  return [value, value.closest('.node')].every(box => box.scrollWidth <= box.clientWidth);
+                }""")).as("a long note fits into its node").isEqualTo(true);
 
         page.locator("[data-action=switchover]").click();
         hasText("[data-testid=outcome]", "stop n2 cleanly, after a checkpoint; promote n1 under term 4");
