@@ -4,7 +4,7 @@ import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.WorkProgress;
@@ -276,21 +276,21 @@ final class MoveExecutor {
     private void checkpointAndFence(Move.Fence fence) {
         long bytes = fence.how() == Move.ShutdownMode.CLEAN ? CHECKPOINT_BYTES : 0;
         long began = program.clock().nanos();
-        work.run(
-                WorkProgress.Activity.CHECKPOINT,
-                bytes,
-                () -> server.isWritable() && agent.log().view().phase() instanceof Phase.Stopping,
-                complete -> {
-                    if (program.clock().nanos() > began) {
-                        // a heartbeat between this checkpoint and the shutdown has no progress
-                        agent.beat();
-                    }
-                    if (complete || agent.log().view().phase() instanceof Phase.Stopping) {
-                        fence(fence);
-                    } else {
-                        failed();
-                    }
-                });
+        work.run(WorkProgress.Activity.CHECKPOINT, bytes, () -> server.isWritable() && isFenceRequested(), complete -> {
+            if (program.clock().nanos() > began) {
+                // a heartbeat between this checkpoint and the shutdown has no progress
+                agent.beat();
+            }
+            if (complete || isFenceRequested()) {
+                fence(fence);
+            } else {
+                failed();
+            }
+        });
+    }
+
+    private boolean isFenceRequested() {
+        return agent.log().orders().pending(Decision.Fence.class).isPresent();
     }
 
     private void fence(Move.Fence fence) {
