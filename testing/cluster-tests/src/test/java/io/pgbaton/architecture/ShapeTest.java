@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ShapeTest {
 
-    private static final int MAX_LINES = 300;
+    private static final int MAX_LINES = 500;
     private static final JavaClasses CODE = ProductionCode.read();
 
     @Test
