@@ -2,11 +2,16 @@ package io.pgbaton.notifier;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.config.Subscriptions;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.receiver.HttpReceiver;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
@@ -41,7 +46,7 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
     }
 
     NotificationReceiver.Preview of(NotificationReceiver endpoint, EventKind kind) {
-        Notice notice = SampleEvent.of(kind, now);
+        Notice notice = sample(kind);
         NotificationReceiver.Preview preview = endpoint.preview(new HttpReceiver.MessageContext(
                 Delivery.of(notice, "a preview", endpoint.target()),
                 now,
@@ -63,5 +68,19 @@ public record MessagePreviews(Subscriptions subscriptions, Instant now) {
         } catch (JsonProcessingException e) {
             return body;
         }
+    }
+
+    /// Returns an event from node 2 in term 5.
+    private Notice sample(EventKind kind) {
+        ClusterEvent event = new ClusterEvent(
+                "preview",
+                now,
+                new ClusterId("orders"),
+                new ClusterEvent.Subject(kind.wireName(), new NodeId(2), new Term(5), null),
+                new ClusterEvent.Outcome(true, kind.severity(), kind.meaning(), Map.of("lsn", "0/5000060")));
+        Notice notice = Notice.of(event);
+        return notice.transition() == IncidentTransition.PASSES
+                ? notice
+                : notice.withTransition(notice.transition(), "inc_preview");
     }
 }

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.fleet.Topology;
 import io.pgbaton.contracts.report.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -64,6 +65,16 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
         if (age < 0) {
             return "no heartbeat received";
         }
-        return age < HEARTBEAT_TIMEOUT_MILLIS ? "" : "no heartbeat for " + DurationText.span(age);
+        return age < HEARTBEAT_TIMEOUT_MILLIS ? "" : "no heartbeat for " + inOneUnit(Duration.ofMillis(age));
+    }
+
+    private static String inOneUnit(Duration time) {
+        if (time.toMinutes() < 2) {
+            return time.toSeconds() + " s";
+        }
+        if (time.toHours() < 2) {
+            return time.toMinutes() + " min";
+        }
+        return time.toDays() < 2 ? time.toHours() + " h" : time.toDays() + " days";
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.notifier.api;
 
-import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.deliverylog.DeliveryLogReader;
 import io.pgbaton.notifier.deliverylog.PageQuery;
@@ -15,7 +14,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import java.util.Map;
 import javax.sql.DataSource;
 
 /// Lists the delivery log, newest first.
@@ -37,15 +35,14 @@ public class DeliveriesResource {
     public Response deliveries(@Context UriInfo uri, @Context HttpHeaders headers) {
         String state = PagedResponses.parameter(uri, "state");
         if (!state.isEmpty() && !STATES.contains(state)) {
-            return error(
-                    Response.Status.BAD_REQUEST,
+            return ApiResponses.badRequest(
                     "Invalid state=" + state + "; allowed values are " + String.join(", ", STATES));
         }
         PageQuery page;
         try {
             page = PagedResponses.pageQuery(uri, DEFAULT_LIMIT);
         } catch (IllegalArgumentException e) {
-            return error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
+            return ApiResponses.badRequest(String.valueOf(e.getMessage()));
         }
         DeliveryLogReader.Filter filter = new DeliveryLogReader.Filter(
                 PagedResponses.parameter(uri, "event"),
@@ -55,16 +52,9 @@ public class DeliveriesResource {
         try {
             return PagedResponses.of(log.find(filter, page), uri, headers);
         } catch (DeliveryLogException e) {
-            return error(
+            return ApiResponses.error(
                     Response.Status.SERVICE_UNAVAILABLE,
                     "The history database is unavailable; deliveries continue without it: " + e.getMessage());
         }
-    }
-
-    private static Response error(Response.Status status, String text) {
-        return Response.status(status)
-                .entity(JsonCodec.write(Map.of("error", text)))
-                .type(MediaType.APPLICATION_JSON)
-                .build();
     }
 }
