@@ -9,7 +9,7 @@
   </parent>
   <artifactId>service-http</artifactId>
   <name>pgbaton service-http</name>
-  <description>HTTP, authentication, audit and metrics infrastructure shared by the three services</description>
+  <description>HTTP, authentication, audit, metrics and JDBC infrastructure shared by the services</description>
 
   <dependencies>
     <dependency>

@@ -5,13 +5,11 @@ import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -50,11 +48,7 @@ final class Retention {
     }
 
     private static Instant databaseTime(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT now()")) {
-            row.next();
-            return row.getObject(1, OffsetDateTime.class).toInstant();
-        }
+        return Sql.of("SELECT now()").one(connection, row -> Sql.instant(row, "now"));
     }
 
     void createUpcoming(Instant now) throws SQLException {

@@ -10,6 +10,7 @@ import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.SampleTable;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -111,10 +112,8 @@ final class SampleCleanup {
 
     private void bind(PreparedStatement statement) throws SQLException {
         NodeId node = request.node();
-        statement.setString(1, request.cluster().name());
-        statement.setObject(2, node == null ? null : node.value(), Types.INTEGER);
-        statement.setObject(3, node == null ? null : node.value(), Types.INTEGER);
-        statement.setInt(4, request.keepDays());
+        Sql.TypedParameter standby = Sql.nullable(Types.INTEGER, node == null ? null : node.value());
+        Sql.bind(statement, request.cluster().name(), standby, standby, request.keepDays());
     }
 
     private ClusterEvent event(Term term, long deleted) {

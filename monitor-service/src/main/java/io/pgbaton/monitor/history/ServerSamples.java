@@ -7,14 +7,13 @@ import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Writes one row per server to `repmgr.server_samples` every five minutes. A server is added as soon as it reports
@@ -86,21 +85,14 @@ final class ServerSamples {
                        AS s (cluster, node_id, disk_free, disk_size, retained_wal)
                 ON CONFLICT DO NOTHING
                 """;
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setString(1, period.toString());
-            set(insert, 2, "text", rows, row -> row.server().cluster().name());
-            set(insert, 3, "int4", rows, row -> row.server().node().value());
-            set(insert, 4, "int8", rows, Row::free);
-            set(insert, 5, "int8", rows, Row::size);
-            set(insert, 6, "int8", rows, Row::retained);
-            return insert.executeUpdate();
-        }
-    }
-
-    private static void set(
-            PreparedStatement insert, int index, String type, List<Row> rows, Function<Row, @Nullable Object> value)
-            throws SQLException {
-        @Nullable Object[] values = rows.stream().map(value).toArray();
-        insert.setArray(index, insert.getConnection().createArrayOf(type, values));
+        return Sql.of(
+                        sql,
+                        period,
+                        Sql.array("text", rows, row -> row.server().cluster().name()),
+                        Sql.array("int4", rows, row -> row.server().node().value()),
+                        Sql.array("int8", rows, Row::free),
+                        Sql.array("int8", rows, Row::size),
+                        Sql.array("int8", rows, Row::retained))
+                .update(connection);
     }
 }

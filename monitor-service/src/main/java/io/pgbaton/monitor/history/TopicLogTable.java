@@ -1,8 +1,7 @@
 package io.pgbaton.monitor.history;
 
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -16,36 +15,24 @@ final class TopicLogTable {
     private TopicLogTable() {}
 
     static Optional<String> find(Connection connection, String topic, String topicId) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(
-                "SELECT position_key FROM repmgr.topic_logs WHERE topic = ? AND topic_id = ?")) {
-            query.setString(1, topic);
-            query.setString(2, topicId);
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-            }
-        }
+        return Sql.of("SELECT position_key FROM repmgr.topic_logs WHERE topic = ? AND topic_id = ?", topic, topicId)
+                .find(connection, row -> row.getString(1));
     }
 
     /// Returns the key. If another monitor registered this ID first, its key is returned. `mayContinue` is false if
     /// the offsets under the plain topic name cannot belong to this log.
     static String register(Connection connection, String topic, String topicId, boolean mayContinue)
             throws SQLException {
-        try (PreparedStatement lock = connection.prepareStatement("LOCK repmgr.topic_logs IN EXCLUSIVE MODE");
-                PreparedStatement insert = connection.prepareStatement("""
-                        INSERT INTO repmgr.topic_logs (topic, topic_id, position_key)
-                        SELECT topic, topic_id,
-                               CASE WHEN may_continue
-                                         AND NOT EXISTS (SELECT FROM repmgr.topic_logs l WHERE l.topic = seen.topic)
-                                    THEN topic ELSE topic || '@' || topic_id END
-                          FROM (VALUES (?::text, ?::text, ?::boolean)) AS seen (topic, topic_id, may_continue)
-                            ON CONFLICT (topic, topic_id) DO NOTHING
-                        """)) {
-            lock.execute();
-            insert.setString(1, topic);
-            insert.setString(2, topicId);
-            insert.setBoolean(3, mayContinue);
-            insert.executeUpdate();
-        }
+        Sql.execute(connection, "LOCK repmgr.topic_logs IN EXCLUSIVE MODE");
+        Sql.of("""
+                INSERT INTO repmgr.topic_logs (topic, topic_id, position_key)
+                SELECT topic, topic_id,
+                       CASE WHEN may_continue
+                                 AND NOT EXISTS (SELECT FROM repmgr.topic_logs l WHERE l.topic = seen.topic)
+                            THEN topic ELSE topic || '@' || topic_id END
+                  FROM (VALUES (?::text, ?::text, ?::boolean)) AS seen (topic, topic_id, may_continue)
+                    ON CONFLICT (topic, topic_id) DO NOTHING
+                """, topic, topicId, mayContinue).update(connection);
         return find(connection, topic, topicId).orElseThrow();
     }
 }

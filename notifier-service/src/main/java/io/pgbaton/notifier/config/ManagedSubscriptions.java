@@ -1,6 +1,9 @@
 package io.pgbaton.notifier.config;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pgbaton.contracts.json.JsonCodec;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,5 +73,23 @@ public record ManagedSubscriptions(long edition, List<ObjectNode> subscriptions)
 
     private List<ObjectNode> allExcept(String name) {
         return subscriptions.stream().filter(each -> !nameOf(each).equals(name)).toList();
+    }
+
+    /// Serializes the subscriptions for the table and the local copy, preserving line breaks in templates.
+    String toJson() {
+        try {
+            return JsonCodec.mapper().writeValueAsString(this);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException("Failed to serialize the subscriptions", e);
+        }
+    }
+
+    /// Returns empty if the JSON is invalid.
+    static Optional<ManagedSubscriptions> fromJson(String json) {
+        try {
+            return Optional.ofNullable(JsonCodec.mapper().readValue(json, ManagedSubscriptions.class));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
     }
 }

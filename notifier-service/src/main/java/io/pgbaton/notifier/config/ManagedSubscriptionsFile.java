@@ -23,7 +23,7 @@ final class ManagedSubscriptionsFile {
 
     ManagedSubscriptions read() {
         try {
-            return ManagedSubscriptionsJson.read(Files.readString(file)).orElseGet(() -> {
+            return ManagedSubscriptions.fromJson(Files.readString(file)).orElseGet(() -> {
                 LOG.warn(
                         "Failed to parse {}; API-managed subscriptions are inactive until the history database is available",
                         file);
@@ -41,7 +41,7 @@ final class ManagedSubscriptionsFile {
     void write(ManagedSubscriptions subscriptions) {
 
         try {
-            AtomicFiles.replace(file, ManagedSubscriptionsJson.write(subscriptions));
+            AtomicFiles.replace(file, subscriptions.toJson());
 
         } catch (IOException e) {
             LOG.warn(

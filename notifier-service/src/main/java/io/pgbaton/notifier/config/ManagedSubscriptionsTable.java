@@ -2,8 +2,7 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.SQLException;
 
 /// The `subscriptions` table, with one row per edition of the API-managed subscriptions.
@@ -18,39 +17,29 @@ final class ManagedSubscriptionsTable {
     }
 
     ManagedSubscriptions latest() throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement(
-                            "SELECT document FROM notifier.subscriptions ORDER BY edition DESC LIMIT 1");
-                    ResultSet row = select.executeQuery()) {
-                return row.next() ? read(row.getString(1)) : ManagedSubscriptions.NONE;
-            }
-        });
+        Sql select = Sql.of("SELECT document FROM notifier.subscriptions ORDER BY edition DESC LIMIT 1");
+        return database.inTransaction(connection -> select.find(connection, row -> read(row.getString(1))))
+                .orElse(ManagedSubscriptions.NONE);
     }
 
     private static ManagedSubscriptions read(String document) throws SQLException {
-        return ManagedSubscriptionsJson.read(document)
+        return ManagedSubscriptions.fromJson(document)
                 .orElseThrow(() -> new SQLException("Invalid subscriptions document in notifier.subscriptions"));
     }
 
     /// Stores an edition. Returns false if the same or a later edition already exists.
     boolean save(ManagedSubscriptions next, String by) throws DeliveryLogException {
+        String insert = """
+                INSERT INTO notifier.subscriptions (edition, document, changed_by) SELECT ?, ?, ?
+                WHERE NOT EXISTS (SELECT 1 FROM notifier.subscriptions WHERE edition >= ?)
+                ON CONFLICT DO NOTHING
+                """;
         return database.inTransaction(connection -> {
-            try (PreparedStatement insert = connection.prepareStatement("""
-                            INSERT INTO notifier.subscriptions (edition, document, changed_by) SELECT ?, ?, ?
-                            WHERE NOT EXISTS (SELECT 1 FROM notifier.subscriptions WHERE edition >= ?)
-                            ON CONFLICT DO NOTHING
-                            """);
-                    PreparedStatement prune =
-                            connection.prepareStatement("DELETE FROM notifier.subscriptions WHERE edition <= ?")) {
-                insert.setLong(1, next.edition());
-                insert.setString(2, ManagedSubscriptionsJson.write(next));
-                insert.setString(3, by);
-                insert.setLong(4, next.edition());
-                boolean saved = insert.executeUpdate() > 0;
-                prune.setLong(1, next.edition() - RETAINED_EDITIONS);
-                prune.executeUpdate();
-                return saved;
-            }
+            int saved = Sql.of(insert, next.edition(), next.toJson(), by, next.edition())
+                    .update(connection);
+            Sql.of("DELETE FROM notifier.subscriptions WHERE edition <= ?", next.edition() - RETAINED_EDITIONS)
+                    .update(connection);
+            return saved > 0;
         });
     }
 }

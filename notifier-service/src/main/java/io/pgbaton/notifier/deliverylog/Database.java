@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.deliverylog;
 
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -27,6 +28,11 @@ public final class Database {
     @FunctionalInterface
     public interface Work<T> {
         T on(Connection connection) throws SQLException;
+    }
+
+    /// Runs one statement in its own transaction and returns the number of affected rows.
+    public int update(String sql, Object... parameters) throws DeliveryLogException {
+        return inTransaction(Sql.of(sql, parameters)::update);
     }
 
     public <T> T inTransaction(Work<T> work) throws DeliveryLogException {

@@ -3,15 +3,14 @@ package io.pgbaton.notifier.deliverylog;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import java.sql.Array;
-import java.sql.PreparedStatement;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -98,88 +97,50 @@ public final class DeliveryLog {
 
     /// Claims unclaimed deliveries that are due before `horizon`, except those for the given receivers.
     public List<QueuedDelivery> claim(int limit, Instant horizon, Set<ReceiverId> except) throws DeliveryLogException {
+        Sql claim = Sql.of(
+                CLAIM, horizon, Sql.array("text", except, ReceiverId::toString), horizon, instance, limit, instance);
         return database.inTransaction(connection -> {
-            try (PreparedStatement lock = connection.prepareStatement(CLAIM_LOCK);
-                    PreparedStatement claim = connection.prepareStatement(CLAIM)) {
-                lock.execute();
-                claim.setObject(1, DeliveryRows.utc(horizon));
-                claim.setArray(
-                        2,
-                        connection.createArrayOf(
-                                "text",
-                                except.stream().map(ReceiverId::toString).toArray()));
-                claim.setObject(3, DeliveryRows.utc(horizon));
-                claim.setString(4, instance);
-                claim.setInt(5, limit);
-                claim.setString(6, instance);
-                List<QueuedDelivery> claimed = new ArrayList<>();
-                try (ResultSet rows = claim.executeQuery()) {
-                    while (rows.next()) {
-                        DeliveryRows.read(rows).ifPresent(claimed::add);
-                    }
-                }
-                return claimed;
-            }
+            Sql.execute(connection, CLAIM_LOCK);
+            return claim.listPresent(connection, DeliveryRows::read);
         });
     }
 
     /// Returns the pending notifications for these incidents that are unclaimed or claimed by another instance.
     Set<PendingNotification> pendingElsewhere(Collection<String> incidents) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement(ELSEWHERE)) {
-                select.setArray(1, connection.createArrayOf("text", incidents.toArray()));
-                select.setString(2, instance);
-                Set<PendingNotification> pendingElsewhere = new HashSet<>();
-                try (ResultSet row = select.executeQuery()) {
-                    while (row.next()) {
-                        pendingElsewhere.add(new PendingNotification(
-                                row.getString(1), new ReceiverId(row.getString(2), row.getString(3))));
-                    }
-                }
-                return pendingElsewhere;
-            }
-        });
+        Sql select = Sql.of(ELSEWHERE, incidents, instance);
+        return database.inTransaction(connection -> Set.copyOf(select.list(connection, PendingNotification::read)));
     }
 
-    record PendingNotification(String incident, ReceiverId target) {}
+    record PendingNotification(String incident, ReceiverId target) {
+        private static PendingNotification read(ResultSet row) throws SQLException {
+            return new PendingNotification(row.getString(1), new ReceiverId(row.getString(2), row.getString(3)));
+        }
+    }
 
     /// Renews this instance's claims on the given deliveries.
     public void renew(Collection<String> ids) throws DeliveryLogException {
-        update(
+        database.update(
                 "UPDATE notifier.deliveries SET claimed_until = now() + interval '30 seconds'"
                         + " WHERE claimed_by = ? AND state = 'pending' AND id = ANY (?)",
+                instance,
                 ids);
     }
 
     /// Releases the claims on the given deliveries.
     public void release(Collection<String> ids) throws DeliveryLogException {
-        update(
+        database.update(
                 "UPDATE notifier.deliveries SET claimed_by = NULL, claimed_until = NULL"
                         + " WHERE claimed_by = ? AND state = 'pending' AND id = ANY (?)",
+                instance,
                 ids);
-    }
-
-    private void update(String sql, Collection<String> ids) throws DeliveryLogException {
-        database.inTransaction(connection -> {
-            try (PreparedStatement update = connection.prepareStatement(sql)) {
-                update.setString(1, instance);
-                update.setArray(2, connection.createArrayOf("text", ids.toArray()));
-                return update.executeUpdate();
-            }
-        });
     }
 
     /// Requeues deliveries under their original IDs and returns their number. Stateful receivers are not sent an
     /// outdated state, because no later message would correct it. Other receivers get the replay regardless of the
     /// incident's state.
     public int replay(ReplayFilter filter) throws DeliveryLogException {
-        OffsetDateTime startedAt = database.inTransaction(connection -> {
-            try (PreparedStatement now = connection.prepareStatement("SELECT now()");
-                    ResultSet row = now.executeQuery()) {
-                row.next();
-                return row.getObject(1, OffsetDateTime.class);
-            }
-        });
+        OffsetDateTime startedAt = database.inTransaction(connection ->
+                Sql.of("SELECT now()").one(connection, row -> row.getObject(1, OffsetDateTime.class)));
         int all = 0;
         int batch;
         do {
@@ -192,86 +153,72 @@ public final class DeliveryLog {
     /// Replays one batch of deliveries queued before `before`. Replayed rows get a later time and are not selected
     /// again.
     private int replay(ReplayFilter filter, OffsetDateTime before) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement update = connection.prepareStatement("""
-                    WITH again AS MATERIALIZED (
-                        SELECT *, target_kind = ANY (?) OR (follows AND EXISTS (
-                            SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved'))
-                            AS of_incident
-                        FROM notifier.deliveries n
-                        WHERE state <> 'pending' AND (state = 'dead' OR id = ? OR (? AND state = 'delivered'))
-                          AND ? IN ('', id) AND ? IN ('', target_kind || ':' || target, target) AND ? IN ('', cluster)
-                          AND since >= ? AND since < ?
-                          AND (target_kind <> ALL (?) OR incident = '' OR CASE turn
-                            WHEN 'resolves' THEN NOT EXISTS (
-                              SELECT 1 FROM notifier.incidents i JOIN notifier.incidents o USING (cluster, what, about)
-                              WHERE i.id = n.incident AND o.status <> 'resolved')
-                            ELSE EXISTS (
-                              SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved') END)
-                        ORDER BY since, bus_partition, bus_offset LIMIT ? FOR UPDATE),
-                    kept AS (
-                        INSERT INTO notifier.attempts (delivery_id, replay, number, at, result, reply, millis)
-                        SELECT id, replays, attempts, finished_at, result, reply, millis FROM again
-                        WHERE result IS NOT NULL ON CONFLICT DO NOTHING)
-                    UPDATE notifier.deliveries d SET state = 'pending', attempts = 0, replays = d.replays + 1,
-                        incident = CASE WHEN again.of_incident THEN d.incident ELSE '' END,
-                        since = now(), due = now(), finished_at = NULL, why_dead = NULL,
-                        claimed_by = NULL, claimed_until = NULL, result = NULL, reply = NULL, millis = NULL,
-                        event = coalesce(d.event, (SELECT e.event FROM notifier.events e WHERE e.id = d.event_id))
-                    FROM again WHERE d.id = again.id
-                    """)) {
-                Array showingState = connection.createArrayOf("text", ReceiverId.STATEFUL_KINDS.toArray());
-                update.setArray(1, showingState);
-                update.setString(2, filter.id());
-                update.setBoolean(3, filter.delivered());
-                update.setString(4, filter.id());
-                update.setString(5, filter.target());
-                update.setString(6, filter.cluster());
-                update.setObject(7, DeliveryRows.utc(filter.since()));
-                update.setObject(8, before);
-                update.setArray(9, showingState);
-                update.setInt(10, REPLAY_BATCH_SIZE);
-                return update.executeUpdate();
-            }
-        });
+        String sql = """
+                WITH again AS MATERIALIZED (
+                    SELECT *, target_kind = ANY (?) OR (follows AND EXISTS (
+                        SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved'))
+                        AS of_incident
+                    FROM notifier.deliveries n
+                    WHERE state <> 'pending' AND (state = 'dead' OR id = ? OR (? AND state = 'delivered'))
+                      AND ? IN ('', id) AND ? IN ('', target_kind || ':' || target, target) AND ? IN ('', cluster)
+                      AND since >= ? AND since < ?
+                      AND (target_kind <> ALL (?) OR incident = '' OR CASE turn
+                        WHEN 'resolves' THEN NOT EXISTS (
+                          SELECT 1 FROM notifier.incidents i JOIN notifier.incidents o USING (cluster, what, about)
+                          WHERE i.id = n.incident AND o.status <> 'resolved')
+                        ELSE EXISTS (
+                          SELECT 1 FROM notifier.incidents i WHERE i.id = n.incident AND i.status <> 'resolved') END)
+                    ORDER BY since, bus_partition, bus_offset LIMIT ? FOR UPDATE),
+                kept AS (
+                    INSERT INTO notifier.attempts (delivery_id, replay, number, at, result, reply, millis)
+                    SELECT id, replays, attempts, finished_at, result, reply, millis FROM again
+                    WHERE result IS NOT NULL ON CONFLICT DO NOTHING)
+                UPDATE notifier.deliveries d SET state = 'pending', attempts = 0, replays = d.replays + 1,
+                    incident = CASE WHEN again.of_incident THEN d.incident ELSE '' END,
+                    since = now(), due = now(), finished_at = NULL, why_dead = NULL,
+                    claimed_by = NULL, claimed_until = NULL, result = NULL, reply = NULL, millis = NULL,
+                    event = coalesce(d.event, (SELECT e.event FROM notifier.events e WHERE e.id = d.event_id))
+                FROM again WHERE d.id = again.id
+                """;
+        return database.update(
+                sql,
+                ReceiverId.STATEFUL_KINDS,
+                filter.id(),
+                filter.delivered(),
+                filter.id(),
+                filter.target(),
+                filter.cluster(),
+                filter.since(),
+                before,
+                ReceiverId.STATEFUL_KINDS,
+                REPLAY_BATCH_SIZE);
     }
 
     /// Releases all claims of this instance, including those of a previous run.
     public void releaseAll() throws DeliveryLogException {
-        database.inTransaction(connection -> {
-            try (PreparedStatement release = connection.prepareStatement("UPDATE notifier.deliveries"
-                    + " SET claimed_by = NULL, claimed_until = NULL WHERE claimed_by = ? AND state = 'pending'")) {
-                release.setString(1, instance);
-                return release.executeUpdate();
-            }
-        });
+        database.update(
+                "UPDATE notifier.deliveries"
+                        + " SET claimed_by = NULL, claimed_until = NULL WHERE claimed_by = ? AND state = 'pending'",
+                instance);
     }
 
     /// Deletes a batch of completed deliveries older than `retention`, their attempts, and unreferenced events.
     public void prune(Duration retention, int limit) throws DeliveryLogException {
-        database.inTransaction(connection -> {
-            try (PreparedStatement events = connection.prepareStatement("""
-                    DELETE FROM notifier.events WHERE id IN (
-                        SELECT id FROM notifier.events e WHERE since < now() - make_interval(secs => ?)
-                          AND NOT EXISTS (SELECT 1 FROM notifier.deliveries d WHERE d.event_id = e.id)
-                        LIMIT ?)
-                    """)) {
-                events.setDouble(1, (double) retention.toSeconds());
-                events.setInt(2, limit);
-                events.executeUpdate();
-            }
-            try (PreparedStatement delete = connection.prepareStatement("""
-                    WITH old AS (
-                        DELETE FROM notifier.deliveries WHERE id IN (
-                            SELECT id FROM notifier.deliveries
-                            WHERE state <> 'pending' AND since < now() - make_interval(secs => ?) LIMIT ?)
-                        RETURNING id)
-                    DELETE FROM notifier.attempts WHERE delivery_id IN (SELECT id FROM old)
-                    """)) {
-                delete.setDouble(1, (double) retention.toSeconds());
-                delete.setInt(2, limit);
-                return delete.executeUpdate();
-            }
-        });
+        double seconds = (double) retention.toSeconds();
+        Sql events = Sql.of("""
+                DELETE FROM notifier.events WHERE id IN (
+                    SELECT id FROM notifier.events e WHERE since < now() - make_interval(secs => ?)
+                      AND NOT EXISTS (SELECT 1 FROM notifier.deliveries d WHERE d.event_id = e.id)
+                    LIMIT ?)
+                """, seconds, limit);
+        Sql deliveries = Sql.of("""
+                WITH old AS (
+                    DELETE FROM notifier.deliveries WHERE id IN (
+                        SELECT id FROM notifier.deliveries
+                        WHERE state <> 'pending' AND since < now() - make_interval(secs => ?) LIMIT ?)
+                    RETURNING id)
+                DELETE FROM notifier.attempts WHERE delivery_id IN (SELECT id FROM old)
+                """, seconds, limit);
+        database.inTransaction(connection -> events.update(connection) + deliveries.update(connection));
     }
 }

@@ -1,12 +1,9 @@
 package io.pgbaton.notifier.deliverylog;
 
-import java.sql.Array;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /// Queries the delivery log.
 public final class DeliveryLogReader {
@@ -51,17 +47,14 @@ public final class DeliveryLogReader {
     /// The age leaves out intended waits, such as for an escalation. It also leaves out claimed deliveries, because
     /// only their instance knows whether they are being postponed.
     public Backlog backlog() throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement count = connection.prepareStatement("""
-                            SELECT count(*), greatest(0, extract(epoch FROM now()
-                                - min(CASE attempts WHEN 0 THEN due ELSE since END)
-                                  FILTER (WHERE claimed_until IS NULL OR claimed_until < now())))
-                            FROM notifier.deliveries WHERE state = 'pending'
-                            """);
-                    ResultSet row = count.executeQuery()) {
-                return row.next() ? new Backlog(row.getLong(1), row.getDouble(2)) : Backlog.NONE;
-            }
-        });
+        Sql select = Sql.of("""
+                SELECT count(*), greatest(0, extract(epoch FROM now()
+                    - min(CASE attempts WHEN 0 THEN due ELSE since END)
+                      FILTER (WHERE claimed_until IS NULL OR claimed_until < now())))
+                FROM notifier.deliveries WHERE state = 'pending'
+                """);
+        return database.inTransaction(
+                connection -> select.one(connection, row -> new Backlog(row.getLong(1), row.getDouble(2))));
     }
 
     private static ListPage<LoggedDelivery> read(
@@ -84,23 +77,17 @@ public final class DeliveryLogReader {
 
     private static void addAttempts(Connection connection, Map<String, List<LoggedDelivery.AttemptInfo>> attempts)
             throws SQLException {
-        Array ids = connection.createArrayOf("text", attempts.keySet().toArray());
-        try (PreparedStatement select = connection.prepareStatement(
-                "SELECT * FROM notifier.attempts WHERE delivery_id = ANY (?) ORDER BY delivery_id, replay, number")) {
-            select.setArray(1, ids);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    attempts.computeIfAbsent(row.getString("delivery_id"), _ -> new ArrayList<>())
-                            .add(attempt(row, "number", "at"));
-                }
-            }
-        }
+        String sql = "SELECT * FROM notifier.attempts WHERE delivery_id = ANY (?) ORDER BY delivery_id, replay, number";
+        Sql.of(sql, attempts.keySet()).forEach(connection, row -> {
+            String delivery = row.getString("delivery_id");
+            attempts.computeIfAbsent(delivery, _ -> new ArrayList<>()).add(attempt(row, "number", "at"));
+        });
     }
 
     private static LoggedDelivery.AttemptInfo attempt(ResultSet row, String number, String at) throws SQLException {
         return new LoggedDelivery.AttemptInfo(
                 row.getInt(number),
-                row.getObject(at, OffsetDateTime.class).toInstant(),
+                Sql.instant(row, at),
                 row.getString("result"),
                 row.getString("reply"),
                 row.getLong("millis"));
@@ -115,22 +102,17 @@ public final class DeliveryLogReader {
                         row.getString("event_kind"),
                         row.getString("cluster"),
                         row.getString("severity"),
-                        row.getObject("occurred_at", OffsetDateTime.class).toInstant(),
+                        Sql.instant(row, "occurred_at"),
                         row.getString("incident"),
                         row.getString("turn")),
                 new LoggedDelivery.RecipientInfo(
                         row.getString("subscription"), row.getString("target_kind"), row.getString("target")),
                 new LoggedDelivery.State(
                         state,
-                        row.getObject("since", OffsetDateTime.class).toInstant(),
-                        state.equals("pending") ? instant(row, "due") : null,
-                        instant(row, "finished_at"),
+                        Sql.instant(row, "since"),
+                        state.equals("pending") ? Sql.instantOrNull(row, "due") : null,
+                        Sql.instantOrNull(row, "finished_at"),
                         row.getString("why_dead")),
                 List.of());
-    }
-
-    private static @Nullable Instant instant(ResultSet row, String column) throws SQLException {
-        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
     }
 }

@@ -11,14 +11,13 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
+import io.pgbaton.service.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.IdentityHashMap;
@@ -231,14 +230,7 @@ final class DeliveryRows {
         return Optional.of(new QueuedDelivery(
                 delivery,
                 position,
-                new DeliveryProgress(row.getInt("attempts"), instant(row, "since"), instant(row, "due"), null, null)));
-    }
-
-    static OffsetDateTime utc(Instant instant) {
-        return instant.atOffset(ZoneOffset.UTC);
-    }
-
-    private static Instant instant(ResultSet row, String column) throws SQLException {
-        return row.getObject(column, OffsetDateTime.class).toInstant();
+                new DeliveryProgress(
+                        row.getInt("attempts"), Sql.instant(row, "since"), Sql.instant(row, "due"), null, null)));
     }
 }

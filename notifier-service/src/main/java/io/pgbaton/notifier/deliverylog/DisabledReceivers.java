@@ -2,6 +2,7 @@ package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,26 +48,18 @@ public final class DisabledReceivers {
                     WHERE disabled_endpoints.fingerprint <> excluded.fingerprint
                     """)) {
                 for (Map.Entry<String, Gone> each : snapshot.entrySet()) {
-                    upsert.setString(1, each.getKey());
-                    upsert.setString(2, each.getValue().fingerprint);
-                    upsert.setObject(3, DeliveryRows.utc(each.getValue().since));
-                    upsert.setString(4, each.getValue().reason);
-                    upsert.addBatch();
+                    Gone receiver = each.getValue();
+                    Sql.addBatch(upsert, each.getKey(), receiver.fingerprint, receiver.since, receiver.reason);
                 }
                 upsert.executeBatch();
             }
-            try (PreparedStatement select = connection.prepareStatement("SELECT * FROM notifier.disabled_endpoints");
-                    ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    gone.putIfAbsent(row.getString("target"), read(row));
-                }
-            }
+            Sql.of("SELECT * FROM notifier.disabled_endpoints")
+                    .forEach(connection, row -> gone.putIfAbsent(row.getString("target"), read(row)));
             return true;
         });
     }
 
     private static Gone read(ResultSet row) throws SQLException {
-        Instant since = row.getTimestamp("since").toInstant();
-        return new Gone(row.getString("fingerprint"), since, row.getString("why"));
+        return new Gone(row.getString("fingerprint"), Sql.instant(row, "since"), row.getString("why"));
     }
 }

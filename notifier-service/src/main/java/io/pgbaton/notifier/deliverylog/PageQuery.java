@@ -1,15 +1,15 @@
 package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.contracts.text.PrintableText;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,12 +17,6 @@ import java.util.Optional;
 public record PageQuery(int limit, ListCursor before, Instant since) {
 
     public static final int MAX_LIMIT = 1_000;
-
-    /// Maps a row, or returns empty if this version cannot parse it.
-    @FunctionalInterface
-    public interface RowMapper<T> {
-        Optional<T> read(ResultSet row) throws SQLException;
-    }
 
     /// Parses request parameters. Throws `IllegalArgumentException` with a message for the client.
     public static PageQuery of(String limit, String before, String since) {
@@ -52,32 +46,26 @@ public record PageQuery(int limit, ListCursor before, Instant since) {
     }
 
     /// Returns this page of the result of `select`, which must have the columns `since`, `place` and `id`. `values`
-    /// are its bind parameters.
-    public <T> ListPage<T> find(Connection connection, String select, List<String> values, RowMapper<T> reader)
+    /// are its bind parameters. `reader` returns empty for a row that this version cannot parse.
+    public <T> ListPage<T> find(
+            Connection connection, String select, List<String> values, Sql.RowMapper<Optional<T>> reader)
             throws SQLException {
         try (PreparedStatement page = connection.prepareStatement("""
                 SELECT * FROM (%s) AS listed WHERE since >= ? AND since <= ? AND (since, place, id) < (?, ?, ?)
                 ORDER BY since DESC, place DESC, id DESC LIMIT ?
                 """.formatted(select))) {
-            int at = 0;
-            for (String value : values) {
-                page.setString(++at, value);
-            }
-            page.setObject(++at, since.atOffset(ZoneOffset.UTC));
-            // The separate comparison lets PostgreSQL use the index.
-            page.setObject(++at, before.since().atOffset(ZoneOffset.UTC));
-            page.setObject(++at, before.since().atOffset(ZoneOffset.UTC));
-            page.setLong(++at, before.place());
-            page.setString(++at, before.id());
-            // Fetch one extra row to detect a next page.
-            page.setInt(++at, limit + 1);
+            List<Object> parameters = new ArrayList<>(values);
+            // The separate comparison lets PostgreSQL use the index. One extra row reveals a next page.
+            Collections.addAll(
+                    parameters, since, before.since(), before.since(), before.place(), before.id(), limit + 1);
+            Sql.bind(page, parameters.toArray());
             try (ResultSet row = page.executeQuery()) {
                 return read(row, reader);
             }
         }
     }
 
-    private <T> ListPage<T> read(ResultSet row, RowMapper<T> reader) throws SQLException {
+    private <T> ListPage<T> read(ResultSet row, Sql.RowMapper<Optional<T>> reader) throws SQLException {
         List<T> rows = new ArrayList<>();
         ListCursor last = before;
         for (int seen = 0; row.next(); seen++) {
@@ -85,10 +73,7 @@ public record PageQuery(int limit, ListCursor before, Instant since) {
                 return new ListPage<>(rows, Optional.of(last));
             }
             reader.read(row).ifPresent(rows::add);
-            last = new ListCursor(
-                    row.getObject("since", OffsetDateTime.class).toInstant(),
-                    row.getLong("place"),
-                    row.getString("id"));
+            last = new ListCursor(Sql.instant(row, "since"), row.getLong("place"), row.getString("id"));
         }
         return new ListPage<>(rows, Optional.empty());
     }

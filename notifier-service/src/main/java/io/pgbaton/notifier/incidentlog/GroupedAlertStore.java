@@ -4,12 +4,12 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -97,33 +97,23 @@ public final class GroupedAlertStore {
     /// Loads one incident, or all if `incident` is empty. It ignores incidents that were resolved long ago and have
     /// no pending delivery, because the receiver may have rejected the resolution.
     private static Set<String> stored(Connection connection, ReceiverId target, String incident) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement("""
+        Sql select = Sql.of("""
                 SELECT incident FROM notifier.shared_alerts s
                 WHERE target_kind = ? AND target = ? AND ? IN ('', incident)
                   AND (NOT EXISTS (SELECT 1 FROM notifier.incidents i WHERE i.id = s.incident
                                      AND i.status = 'resolved' AND i.changed < now() - interval '1 hour')
                     OR EXISTS (SELECT 1 FROM notifier.deliveries d
                                WHERE d.incident = s.incident AND d.incident <> '' AND d.state = 'pending'))
-                """)) {
-            select.setString(1, target.kind());
-            select.setString(2, target.name());
-            select.setString(3, incident);
-            Set<String> incidents = new HashSet<>();
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    incidents.add(row.getString(1));
-                }
-            }
-            return incidents;
-        }
+                """, target.kind(), target.name(), incident);
+        return new HashSet<>(select.list(connection, row -> row.getString(1)));
     }
 
     private static int save(Connection connection, ReceiverId target, Map<String, Boolean> changes)
             throws SQLException {
         return write(connection, target, changes, true, """
-                        INSERT INTO notifier.shared_alerts (target_kind, target, incident)
-                        SELECT ?, ?, unnest(?) ON CONFLICT DO NOTHING
-                        """) + write(connection, target, changes, false, """
+                INSERT INTO notifier.shared_alerts (target_kind, target, incident)
+                SELECT ?, ?, unnest(?) ON CONFLICT DO NOTHING
+                """) + write(connection, target, changes, false, """
                         DELETE FROM notifier.shared_alerts WHERE target_kind = ? AND target = ? AND incident = ANY (?)
                         """);
     }
@@ -131,16 +121,11 @@ public final class GroupedAlertStore {
     private static int write(
             Connection connection, ReceiverId target, Map<String, Boolean> changes, boolean open, String sql)
             throws SQLException {
-        Object[] incidents = changes.entrySet().stream()
+        List<String> incidents = changes.entrySet().stream()
                 .filter(change -> change.getValue() == open)
                 .map(Map.Entry::getKey)
                 .sorted()
-                .toArray();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, target.kind());
-            statement.setString(2, target.name());
-            statement.setArray(3, connection.createArrayOf("text", incidents));
-            return statement.executeUpdate();
-        }
+                .toList();
+        return Sql.of(sql, target.kind(), target.name(), incidents).update(connection);
     }
 }

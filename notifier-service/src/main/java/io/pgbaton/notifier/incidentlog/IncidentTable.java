@@ -1,25 +1,38 @@
 package io.pgbaton.notifier.incidentlog;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.deliverylog.ListPage;
 import io.pgbaton.notifier.deliverylog.PageQuery;
+import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
+import io.pgbaton.notifier.incident.InitialIncidentState;
+import io.pgbaton.service.jdbc.Sql;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The `incidents` table.
 public final class IncidentTable {
@@ -51,30 +64,19 @@ public final class IncidentTable {
 
     /// Returns the latest incident for each key in the clusters with these unvalidated names.
     public List<Incident> latest(String... clusters) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement("""
-                    SELECT DISTINCT ON (cluster, what, about) * FROM notifier.incidents WHERE cluster = ANY (?)
-                    ORDER BY cluster, what, about, since DESC, bus_offset DESC
-                    """)) {
-                select.setArray(1, connection.createArrayOf("text", clusters));
-                return IncidentRows.read(select);
-            }
-        });
+        return select("""
+                SELECT DISTINCT ON (cluster, what, about) * FROM notifier.incidents WHERE cluster = ANY (?)
+                ORDER BY cluster, what, about, since DESC, bus_offset DESC
+                """, Arrays.asList(clusters));
     }
 
     /// Returns the unacknowledged open incidents that this receiver was notified of.
     public List<Incident> unacknowledgedSentTo(ReceiverId target) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement("""
-                    SELECT * FROM notifier.incidents i WHERE status = 'open' AND EXISTS (
-                        SELECT 1 FROM notifier.deliveries d WHERE d.incident = i.id AND d.incident <> ''
-                          AND d.follows AND d.target_kind = ? AND d.target = ? AND d.state = 'delivered') ORDER BY since
-                    """)) {
-                select.setString(1, target.kind());
-                select.setString(2, target.name());
-                return IncidentRows.read(select);
-            }
-        });
+        return select("""
+                SELECT * FROM notifier.incidents i WHERE status = 'open' AND EXISTS (
+                    SELECT 1 FROM notifier.deliveries d WHERE d.incident = i.id AND d.incident <> ''
+                      AND d.follows AND d.target_kind = ? AND d.target = ? AND d.state = 'delivered') ORDER BY since
+                """, target.kind(), target.name());
     }
 
     /// Lists unresolved incidents, and optionally resolved ones. An empty `cluster` matches all clusters.
@@ -85,17 +87,12 @@ public final class IncidentTable {
                 + (cluster.isEmpty() ? "? = ''" : "cluster = ?")
                 + (includeResolved ? "" : " AND status <> 'resolved'");
         return database.inTransaction(
-                connection -> page.find(connection, select, List.of(cluster), IncidentRows::read));
+                connection -> page.find(connection, select, List.of(cluster), IncidentTable::read));
     }
 
     public Optional<Incident> find(String id) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select =
-                    connection.prepareStatement("SELECT * FROM notifier.incidents WHERE id = ?")) {
-                select.setString(1, id);
-                return IncidentRows.read(select).stream().findFirst();
-            }
-        });
+        return select("SELECT * FROM notifier.incidents WHERE id = ?", id).stream()
+                .findFirst();
     }
 
     /// Open and recently resolved incidents, and the IDs of those that the receiver was alerted to.
@@ -113,69 +110,49 @@ public final class IncidentTable {
 
     private IncidentsForReceiver query(ReceiverId target, String condition, String... values)
             throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement("""
-                    SELECT *, EXISTS (
-                        SELECT 1 FROM notifier.deliveries d
-                        WHERE d.incident = i.id AND d.incident <> '' AND d.follows
-                          AND d.target_kind = ? AND d.target = ? AND d.turn IN ('opens', 'updates', 'escalates')
-                          AND (d.state = 'delivered' OR (d.replays > 0 AND EXISTS (
-                            SELECT 1 FROM notifier.attempts a
-                            WHERE a.delivery_id = d.id AND a.result = 'delivered')))) AS heard
-                    FROM notifier.incidents i WHERE %s
-                    """.formatted(condition))) {
-                select.setString(1, target.kind());
-                select.setString(2, target.name());
-                for (int i = 0; i < values.length; i++) {
-                    select.setString(3 + i, values[i]);
-                }
-                List<Incident> incidents = new ArrayList<>();
-                Set<String> notified = new HashSet<>();
-                try (ResultSet row = select.executeQuery()) {
-                    while (row.next()) {
-                        if (row.getBoolean("heard")) {
-                            notified.add(row.getString("id"));
-                        }
-                        IncidentRows.read(row).ifPresent(incidents::add);
-                    }
-                }
-                return new IncidentsForReceiver(incidents, notified);
+        String sql = """
+                SELECT *, EXISTS (
+                    SELECT 1 FROM notifier.deliveries d
+                    WHERE d.incident = i.id AND d.incident <> '' AND d.follows
+                      AND d.target_kind = ? AND d.target = ? AND d.turn IN ('opens', 'updates', 'escalates')
+                      AND (d.state = 'delivered' OR (d.replays > 0 AND EXISTS (
+                        SELECT 1 FROM notifier.attempts a
+                        WHERE a.delivery_id = d.id AND a.result = 'delivered')))) AS heard
+                FROM notifier.incidents i WHERE %s
+                """.formatted(condition);
+        Stream<String> parameters = Stream.concat(Stream.of(target.kind(), target.name()), Stream.of(values));
+        Sql select = Sql.of(sql, parameters.toArray());
+        Set<String> notified = new HashSet<>();
+        List<Incident> incidents = database.inTransaction(connection -> select.listPresent(connection, row -> {
+            if (row.getBoolean("heard")) {
+                notified.add(row.getString("id"));
             }
-        });
+            return read(row);
+        }));
+        return new IncidentsForReceiver(incidents, notified);
     }
 
     /// Returns when the subscription first delivered or attempted a notification for this incident. The escalation
     /// delay starts then, because users cannot acknowledge an incident earlier. Returns `MAX` if no delivery was
     /// attempted yet, and empty if there are no deliveries.
     Optional<Instant> firstNotifiedAt(String incident, String subscription) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement("""
-                    SELECT min(coalesce(finished_at, since)) FILTER (WHERE state <> 'pending' OR attempts > 0) AS told
-                    FROM notifier.deliveries
-                    WHERE incident = ? AND incident <> '' AND follows AND subscription = ?
-                      AND turn IN ('opens', 'updates') AND state <> 'withheld' HAVING count(*) > 0
-                    """)) {
-                select.setString(1, incident);
-                select.setString(2, subscription);
-                try (ResultSet row = select.executeQuery()) {
-                    return row.next()
-                            ? Optional.of(Optional.ofNullable(IncidentRows.time(row, "told"))
-                                    .orElse(Instant.MAX))
-                            : Optional.empty();
-                }
-            }
-        });
+        Sql select = Sql.of("""
+                SELECT min(coalesce(finished_at, since)) FILTER (WHERE state <> 'pending' OR attempts > 0) AS told
+                FROM notifier.deliveries
+                WHERE incident = ? AND incident <> '' AND follows AND subscription = ?
+                  AND turn IN ('opens', 'updates') AND state <> 'withheld' HAVING count(*) > 0
+                """, incident, subscription);
+        return database.inTransaction(connection -> select.find(
+                connection, row -> Objects.requireNonNullElse(Sql.instantOrNull(row, "told"), Instant.MAX)));
     }
 
     void save(Collection<Incident> incidents) throws DeliveryLogException {
         database.inTransaction(connection -> {
-            try (PreparedStatement asyncCommit = connection.prepareStatement("SET LOCAL synchronous_commit = off");
-                    PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
+            try (PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
                 // Skip the WAL flush: if the server crashes, this instance still has the incidents in memory.
-                asyncCommit.execute();
+                Sql.execute(connection, "SET LOCAL synchronous_commit = off");
                 for (Incident incident : incidents) {
-                    IncidentRows.bind(upsert, incident);
-                    upsert.addBatch();
+                    add(upsert, incident);
                 }
                 int saved = upsert.executeBatch().length;
                 for (Incident incident : incidents) {
@@ -190,35 +167,88 @@ public final class IncidentTable {
 
     /// Instances that detect a Kafka outage at the same time, or without the database, each open an incident.
     private static void resolveDuplicates(Connection connection, Incident resolved) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement("""
+        Sql.of("""
         UPDATE notifier.incidents i SET status = 'resolved', over = r.over, changed = now()
         FROM notifier.incidents r
         WHERE r.id = ? AND i.cluster = r.cluster AND i.what = r.what AND i.status <> 'resolved' AND i.since <= r.over
-        """)) {
-            update.setString(1, resolved.id());
-            update.executeUpdate();
-        }
+        """, resolved.id()).update(connection);
     }
 
     /// Deletes a batch of incidents resolved more than `retention` ago, and orphaned grouped-alert rows.
     void prune(Duration retention, int limit) throws DeliveryLogException {
-        database.inTransaction(connection -> {
-            try (PreparedStatement shared = connection.prepareStatement("""
-                    DELETE FROM notifier.shared_alerts s WHERE since < now() - make_interval(secs => ?)
-                      AND NOT EXISTS (SELECT 1 FROM notifier.incidents i WHERE i.id = s.incident)
-                    """)) {
-                shared.setDouble(1, (double) retention.toSeconds());
-                shared.executeUpdate();
-            }
-            try (PreparedStatement delete = connection.prepareStatement("""
-                    DELETE FROM notifier.incidents WHERE id IN (
-                        SELECT id FROM notifier.incidents
-                        WHERE status = 'resolved' AND changed < now() - make_interval(secs => ?) LIMIT ?)
-                    """)) {
-                delete.setDouble(1, (double) retention.toSeconds());
-                delete.setInt(2, limit);
-                return delete.executeUpdate();
-            }
-        });
+        double seconds = (double) retention.toSeconds();
+        Sql alerts = Sql.of("""
+                DELETE FROM notifier.shared_alerts s WHERE since < now() - make_interval(secs => ?)
+                  AND NOT EXISTS (SELECT 1 FROM notifier.incidents i WHERE i.id = s.incident)
+                """, seconds);
+        Sql incidents = Sql.of("""
+                DELETE FROM notifier.incidents WHERE id IN (
+                    SELECT id FROM notifier.incidents
+                    WHERE status = 'resolved' AND changed < now() - make_interval(secs => ?) LIMIT ?)
+                """, seconds, limit);
+        database.inTransaction(connection -> alerts.update(connection) + incidents.update(connection));
+    }
+
+    private static void add(PreparedStatement upsert, Incident incident) throws SQLException {
+        Incident.Timeline timeline = incident.timeline();
+        Sql.addBatch(
+                upsert,
+                incident.id(),
+                incident.key().cluster().name(),
+                incident.key().what(),
+                incident.key().about(),
+                incident.status().wireName(),
+                timeline.since(),
+                timeline.resolvedAt(),
+                timeline.occurrences(),
+                timeline.initialState().event(),
+                timeline.lastPosition().partition(),
+                timeline.lastPosition().offset(),
+                jsonb(incident.latest()),
+                timeline.initialState().severity().name(),
+                jsonb(timeline.initialState().labels()));
+    }
+
+    /// PostgreSQL's `jsonb` type cannot store NUL characters.
+    private static String jsonb(Object value) {
+        return new String(JsonCodec.write(value), StandardCharsets.UTF_8).replace("\\u0000", "");
+    }
+
+    private List<Incident> select(String sql, Object... parameters) throws DeliveryLogException {
+        return database.inTransaction(
+                connection -> Sql.of(sql, parameters).listPresent(connection, IncidentTable::read));
+    }
+
+    /// Returns empty if this version cannot parse the row's event.
+    private static Optional<Incident> read(ResultSet row) throws SQLException {
+        byte[] json = row.getString("event").getBytes(StandardCharsets.UTF_8);
+        if (!(JsonCodec.read(json, ClusterEvent.class) instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Incident(
+                row.getString("id"),
+                new IncidentKey(new ClusterId(row.getString("cluster")), row.getString("what"), row.getString("about")),
+                Incident.Status.valueOf(row.getString("status").toUpperCase(Locale.ROOT)),
+                new Incident.Timeline(
+                        Sql.instant(row, "since"),
+                        Sql.instantOrNull(row, "over"),
+                        row.getInt("times"),
+                        initialState(row),
+                        new EventPosition(row.getInt("bus_partition"), row.getLong("bus_offset"))),
+                event));
+    }
+
+    private static InitialIncidentState initialState(ResultSet row) throws SQLException {
+        Map<String, String> labels = new HashMap<>();
+        try {
+            JsonCodec.mapper()
+                    .readTree(row.getString("labels"))
+                    .properties()
+                    .forEach(
+                            label -> labels.put(label.getKey(), label.getValue().asText()));
+        } catch (JsonProcessingException e) {
+            throw new SQLException("Invalid JSON in the labels column", e);
+        }
+        return new InitialIncidentState(row.getString("begun_by"), Severity.valueOf(row.getString("severity")), labels);
     }
 }

@@ -6,13 +6,12 @@ import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.LabelMatcher;
 import io.pgbaton.notifier.route.Silence;
+import io.pgbaton.service.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -45,34 +44,21 @@ public final class SilenceTable {
     }
 
     private List<Silence> list(String query, Instant after) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement select = connection.prepareStatement(query)) {
-                select.setObject(1, after.atOffset(ZoneOffset.UTC));
-                List<Silence> silences = new ArrayList<>();
-                try (ResultSet row = select.executeQuery()) {
-                    while (row.next()) {
-                        silences.add(new Silence(
-                                row.getString("id"),
-                                new Silence.Scope(
-                                        new Glob(row.getString("clusters")),
-                                        new Glob(row.getString("what")),
-                                        row.getBoolean("side_effects"),
-                                        labels(row.getString("labels"))),
-                                row.getObject("begins", OffsetDateTime.class).toInstant(),
-                                row.getObject("ends", OffsetDateTime.class).toInstant(),
-                                new Silence.Origin(row.getString("created_by"), row.getString("reason"))));
-                    }
-                }
-                return silences;
-            }
-        });
+        return database.inTransaction(connection -> Sql.of(query, after).list(connection, SilenceTable::read));
     }
 
-    private static List<LabelMatcher> labels(String json) {
-        return JsonCodec.read(json.getBytes(StandardCharsets.UTF_8), LabelMatcher[].class)
-                        instanceof JsonCodec.Known<LabelMatcher[]>(LabelMatcher[] all)
-                ? List.of(all)
-                : List.of();
+    private static Silence read(ResultSet row) throws SQLException {
+        LabelMatcher[] labels = Sql.json(row, "labels", LabelMatcher[].class).orElse(new LabelMatcher[0]);
+        return new Silence(
+                row.getString("id"),
+                new Silence.Scope(
+                        new Glob(row.getString("clusters")),
+                        new Glob(row.getString("what")),
+                        row.getBoolean("side_effects"),
+                        List.of(labels)),
+                Sql.instant(row, "begins"),
+                Sql.instant(row, "ends"),
+                new Silence.Origin(row.getString("created_by"), row.getString("reason")));
     }
 
     /// Inserts the silences, or updates the end time of existing ones.
@@ -84,17 +70,17 @@ public final class SilenceTable {
                     VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET ends = excluded.ends WHERE NOT silences.ended_early
                     """)) {
                 for (Silence silence : silences) {
-                    upsert.setString(1, silence.id());
-                    upsert.setString(2, silence.scope().clusters().pattern());
-                    upsert.setString(3, silence.scope().what().pattern());
-                    upsert.setBoolean(4, silence.scope().sideEffects());
-                    upsert.setObject(5, silence.from().atOffset(ZoneOffset.UTC));
-                    upsert.setObject(6, silence.until().atOffset(ZoneOffset.UTC));
-                    upsert.setString(7, silence.origin().by());
-                    upsert.setString(8, silence.origin().reason());
-                    upsert.setString(
-                            9, new String(JsonCodec.write(silence.scope().labels()), StandardCharsets.UTF_8));
-                    upsert.addBatch();
+                    Sql.addBatch(
+                            upsert,
+                            silence.id(),
+                            silence.scope().clusters().pattern(),
+                            silence.scope().what().pattern(),
+                            silence.scope().sideEffects(),
+                            silence.from(),
+                            silence.until(),
+                            silence.origin().by(),
+                            silence.origin().reason(),
+                            new String(JsonCodec.write(silence.scope().labels()), StandardCharsets.UTF_8));
                 }
                 return upsert.executeBatch().length;
             }
@@ -103,14 +89,7 @@ public final class SilenceTable {
 
     /// Expires a silence. Returns false if it does not exist or has already expired.
     public boolean expire(String id, Instant now) throws DeliveryLogException {
-        return database.inTransaction(connection -> {
-            try (PreparedStatement update = connection.prepareStatement(
-                    "UPDATE notifier.silences SET ends = ?, ended_early = true WHERE id = ? AND ends > ?")) {
-                update.setObject(1, now.atOffset(ZoneOffset.UTC));
-                update.setString(2, id);
-                update.setObject(3, now.atOffset(ZoneOffset.UTC));
-                return update.executeUpdate() > 0;
-            }
-        });
+        String sql = "UPDATE notifier.silences SET ends = ?, ended_early = true WHERE id = ? AND ends > ?";
+        return database.update(sql, now, id, now) > 0;
     }
 }

@@ -6,12 +6,11 @@ import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
+import io.pgbaton.service.jdbc.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -98,42 +97,26 @@ public class SeriesHistory {
             Connection connection, ClusterId cluster, SeriesSpan span, Map<NodeId, NodePoints> nodes)
             throws SQLException {
         String sql = span.stepSeconds() >= HOUR ? HOURS : span.stepSeconds() >= MINUTE ? MINUTES : SAMPLES;
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            set(query, cluster, span);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    long second = row.getLong(3);
-                    NodePoints standby = of(nodes, row.getInt(1));
-                    standby.addLag(second, number(row, 4), number(row, 5));
-                    standby.addWritten(second, number(row, 6));
-                    of(nodes, row.getInt(2)).addWritten(second, number(row, 7));
-                }
-            }
-        }
+        query(sql, cluster, span).forEach(connection, row -> {
+            long second = row.getLong(3);
+            NodePoints standby = of(nodes, row.getInt(1));
+            standby.addLag(second, number(row, 4), number(row, 5));
+            standby.addWritten(second, number(row, 6));
+            of(nodes, row.getInt(2)).addWritten(second, number(row, 7));
+        });
     }
 
     private static void readDisks(
             Connection connection, ClusterId cluster, SeriesSpan span, Map<NodeId, NodePoints> nodes)
             throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(DISKS)) {
-            set(query, cluster, span);
-            try (ResultSet row = query.executeQuery()) {
-                while (row.next()) {
-                    of(nodes, row.getInt(1))
-                            .addDisk(
-                                    row.getLong(2),
-                                    new NodePoints.Disk(number(row, 3), number(row, 4), number(row, 5)));
-                }
-            }
-        }
+        query(DISKS, cluster, span).forEach(connection, row -> {
+            NodePoints.Disk disk = new NodePoints.Disk(number(row, 3), number(row, 4), number(row, 5));
+            of(nodes, row.getInt(1)).addDisk(row.getLong(2), disk);
+        });
     }
 
-    private static void set(PreparedStatement query, ClusterId cluster, SeriesSpan span) throws SQLException {
-        query.setLong(1, span.stepSeconds());
-        query.setLong(2, span.stepSeconds());
-        query.setString(3, cluster.name());
-        query.setObject(4, span.firstStep().atOffset(ZoneOffset.UTC));
-        query.setObject(5, span.to().atOffset(ZoneOffset.UTC));
+    private static Sql query(String sql, ClusterId cluster, SeriesSpan span) {
+        return Sql.of(sql, span.stepSeconds(), span.stepSeconds(), cluster.name(), span.firstStep(), span.to());
     }
 
     private static NodePoints of(Map<NodeId, NodePoints> nodes, int node) {

@@ -4,12 +4,10 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.service.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Reads and writes `repmgr.audit`, which stores each audit event once. The database computes the hash chain.
@@ -27,17 +25,8 @@ public final class AuditTable {
         }
         String sql = "INSERT INTO repmgr.audit (event_id, event) SELECT * FROM unnest(?::text[], ?::text[])"
                 + " ON CONFLICT (event_id) DO NOTHING";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setArray(
-                    1,
-                    connection.createArrayOf(
-                            "text", audited.stream().map(ClusterEvent::id).toArray()));
-            insert.setArray(
-                    2,
-                    connection.createArrayOf(
-                            "text", audited.stream().map(AuditTable::text).toArray()));
-            insert.executeUpdate();
-        }
+        Sql.of(sql, Sql.array("text", audited, ClusterEvent::id), Sql.array("text", audited, AuditTable::text))
+                .update(connection);
     }
 
     private static String text(ClusterEvent event) {
@@ -56,17 +45,7 @@ public final class AuditTable {
 
     private static List<AuditEntry> read(Connection connection, String clause, long position, int limit)
             throws SQLException {
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT position, event, hash FROM repmgr.audit " + clause)) {
-            query.setLong(1, position);
-            query.setInt(2, limit);
-            try (ResultSet rows = query.executeQuery()) {
-                List<AuditEntry> entries = new ArrayList<>();
-                while (rows.next()) {
-                    entries.add(new AuditEntry(rows.getLong(1), rows.getString(2), rows.getString(3)));
-                }
-                return entries;
-            }
-        }
+        return Sql.of("SELECT position, event, hash FROM repmgr.audit " + clause, position, limit)
+                .list(connection, row -> new AuditEntry(row.getLong(1), row.getString(2), row.getString(3)));
     }
 }

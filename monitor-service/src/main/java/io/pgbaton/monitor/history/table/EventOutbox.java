@@ -2,12 +2,10 @@ package io.pgbaton.monitor.history.table;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.service.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -20,37 +18,17 @@ public final class EventOutbox {
 
     public static void add(Connection connection, ClusterEvent event) throws SQLException {
         String sql = "INSERT INTO repmgr.unsent_events (event_id, event) VALUES (?, ?::json) ON CONFLICT DO NOTHING";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setString(1, event.id());
-            insert.setString(2, new String(JsonCodec.write(event), StandardCharsets.UTF_8));
-            insert.executeUpdate();
-        }
+        Sql.of(sql, event.id(), new String(JsonCodec.write(event), StandardCharsets.UTF_8))
+                .update(connection);
     }
 
     /// Returns the oldest events and locks them until the transaction ends.
     public static List<ClusterEvent> take(Connection connection) throws SQLException {
         String sql = "SELECT event FROM repmgr.unsent_events ORDER BY position LIMIT ? FOR UPDATE SKIP LOCKED";
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setInt(1, BATCH_SIZE);
-            try (ResultSet rows = query.executeQuery()) {
-                List<ClusterEvent> events = new ArrayList<>();
-                while (rows.next()) {
-                    byte[] json = rows.getString(1).getBytes(StandardCharsets.UTF_8);
-                    if (JsonCodec.read(json, ClusterEvent.class)
-                            instanceof JsonCodec.Known<ClusterEvent>(ClusterEvent event)) {
-                        events.add(event);
-                    }
-                }
-                return events;
-            }
-        }
+        return Sql.of(sql, BATCH_SIZE).listPresent(connection, row -> Sql.json(row, "event", ClusterEvent.class));
     }
 
     public static void remove(Connection connection, Collection<String> ids) throws SQLException {
-        try (PreparedStatement delete =
-                connection.prepareStatement("DELETE FROM repmgr.unsent_events WHERE event_id = ANY (?)")) {
-            delete.setArray(1, connection.createArrayOf("text", ids.toArray()));
-            delete.executeUpdate();
-        }
+        Sql.of("DELETE FROM repmgr.unsent_events WHERE event_id = ANY (?)", ids).update(connection);
     }
 }

@@ -5,18 +5,16 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
+import io.pgbaton.service.jdbc.Sql;
 import java.nio.charset.StandardCharsets;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Translates a filter to a query on `repmgr.events`, newest first. Unused criteria are omitted so that PostgreSQL
 /// can choose the best index.
-public final class EventQuery {
+final class EventQuery {
 
     private static final String SELECT = """
             SELECT event_id, event_timestamp, cluster, event, node_id, term, request, successful, severity,
@@ -32,27 +30,31 @@ public final class EventQuery {
     private final List<String> conditions = new ArrayList<>();
     private final List<Object> values = new ArrayList<>();
 
-    public EventQuery(EventFilter filter) {
+    EventQuery(EventFilter filter) {
         filter.cluster().ifPresent(cluster -> add("cluster = ?", cluster.name()));
         filter.node().ifPresent(node -> add("node_id = ?", node.value()));
         filter.kind().ifPresent(kind -> add("(event = ? OR repmgr_event = ?)", kind, kind));
         filter.visible()
-                .ifPresent(seen -> add("cluster = ANY (?)", (Object)
-                        seen.stream().map(ClusterId::name).toArray(String[]::new)));
+                .ifPresent(seen -> add(
+                        "cluster = ANY (?)", seen.stream().map(ClusterId::name).toList()));
         if (!filter.labels().isEmpty()) {
             add("labels @> ?::jsonb", new String(JsonCodec.write(filter.labels()), StandardCharsets.UTF_8));
         }
         if (filter.minSeverity() != Severity.INFO) {
-            add("severity = ANY (?)", (Object) Arrays.stream(Severity.values())
-                    .filter(severity -> severity.compareTo(filter.minSeverity()) >= 0)
-                    .map(Severity::name)
-                    .toArray(String[]::new));
+            add(
+                    "severity = ANY (?)",
+                    Arrays.stream(Severity.values())
+                            .filter(severity -> severity.compareTo(filter.minSeverity()) >= 0)
+                            .map(Severity::name)
+                            .toList());
         }
         if (!filter.includeAudit()) {
-            add("event <> ALL (?)", (Object) Arrays.stream(EventKind.values())
-                    .filter(EventKind::isAudited)
-                    .map(EventKind::wireName)
-                    .toArray(String[]::new));
+            add(
+                    "event <> ALL (?)",
+                    Arrays.stream(EventKind.values())
+                            .filter(EventKind::isAudited)
+                            .map(EventKind::wireName)
+                            .toList());
         }
         add(filter.window());
     }
@@ -72,23 +74,9 @@ public final class EventQuery {
         values.addAll(Arrays.asList(parameters));
     }
 
-    public String sql() {
-        return SELECT + (conditions.isEmpty() ? "" : " WHERE " + String.join("\n   AND ", conditions))
+    Sql limitedTo(int rows) {
+        String text = SELECT + (conditions.isEmpty() ? "" : " WHERE " + String.join("\n   AND ", conditions))
                 + "\n ORDER BY logged DESC, position DESC LIMIT ?";
-    }
-
-    /// Binds the parameters and the row limit.
-    public void bind(PreparedStatement query, int limit) throws SQLException {
-        int next = 1;
-        for (Object value : values) {
-            switch (value) {
-                case Instant time -> query.setObject(next, time.atOffset(ZoneOffset.UTC));
-                case String[] names ->
-                    query.setArray(next, query.getConnection().createArrayOf("text", names));
-                default -> query.setObject(next, value);
-            }
-            next++;
-        }
-        query.setInt(next, limit);
+        return Sql.of(text, Stream.concat(values.stream(), Stream.of(rows)).toArray());
     }
 }

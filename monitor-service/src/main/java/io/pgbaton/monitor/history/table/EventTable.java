@@ -12,20 +12,16 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes `repmgr.events`, which stores each event once, including types that this version does not know.
@@ -53,79 +49,49 @@ public final class EventTable {
                  ORDER BY place
                 ON CONFLICT DO NOTHING
                 """;
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            Map<String, ClusterEvent> distinct = new LinkedHashMap<>();
-            events.forEach(event -> distinct.putIfAbsent(event.id(), event));
-            Columns columns = new Columns(connection, insert, List.copyOf(distinct.values()));
-            columns.set("text", event -> event.cluster().name());
-            columns.set("int4", event -> nodeNumber(event.subject().node()));
-            columns.set("text", event -> stripNul(event.subject().kind()));
-            columns.set("bool", event -> event.outcome().successful());
-            columns.set("timestamptz", event -> event.at().toString());
-            columns.set("text", event -> stripNul(event.outcome().details()));
-            columns.set("text", event -> stripNul(event.id()));
-            columns.set(
-                    "text",
-                    event -> event.knownKind().map(EventKind::repmgrName).orElse(""));
-            columns.set("text", event -> event.outcome().severity().name());
-            columns.set("int8", event -> event.subject().term().value());
-            columns.set(
-                    "text",
-                    event -> Optional.ofNullable(event.subject().request())
-                            .map(RequestId::value)
-                            .orElse(null));
-            columns.set("jsonb", event -> json(event.outcome().data()));
-            columns.set("timestamptz", event -> event.order().toString());
-            columns.set("jsonb", event -> json(event.labels()));
-            return insert.executeLargeUpdate();
-        }
-    }
-
-    /// Binds one array parameter per column, in order.
-    private static final class Columns {
-        private final Connection connection;
-        private final PreparedStatement insert;
-        private final List<ClusterEvent> events;
-        private int next = 1;
-
-        Columns(Connection connection, PreparedStatement insert, List<ClusterEvent> events) {
-            this.connection = connection;
-            this.insert = insert;
-            this.events = events;
-        }
-
-        void set(String type, Function<ClusterEvent, @Nullable Object> value) throws SQLException {
-            @Nullable Object[] values = events.stream().map(value).toArray();
-            insert.setArray(next++, connection.createArrayOf(type, values));
-        }
+        Map<String, ClusterEvent> distinct = new LinkedHashMap<>();
+        events.forEach(event -> distinct.putIfAbsent(event.id(), event));
+        Collection<ClusterEvent> rows = distinct.values();
+        Sql insert = Sql.of(
+                sql,
+                Sql.array("text", rows, event -> event.cluster().name()),
+                Sql.array("int4", rows, event -> nodeNumber(event.subject().node())),
+                Sql.array("text", rows, event -> stripNul(event.subject().kind())),
+                Sql.array("bool", rows, event -> event.outcome().successful()),
+                Sql.array("timestamptz", rows, event -> event.at().toString()),
+                Sql.array("text", rows, event -> stripNul(event.outcome().details())),
+                Sql.array("text", rows, event -> stripNul(event.id())),
+                Sql.array(
+                        "text",
+                        rows,
+                        event -> event.knownKind().map(EventKind::repmgrName).orElse("")),
+                Sql.array("text", rows, event -> event.outcome().severity().name()),
+                Sql.array("int8", rows, event -> event.subject().term().value()),
+                Sql.array(
+                        "text",
+                        rows,
+                        event -> Optional.ofNullable(event.subject().request())
+                                .map(RequestId::value)
+                                .orElse(null)),
+                Sql.array("jsonb", rows, event -> json(event.outcome().data())),
+                Sql.array("timestamptz", rows, event -> event.order().toString()),
+                Sql.array("jsonb", rows, event -> json(event.labels())));
+        return insert.update(connection);
     }
 
     /// Returns a full page whenever enough events exist, even if some rows are invalid. Callers treat a short page
     /// as the last one.
     public static List<ClusterEvent> read(Connection connection, EventFilter filter) throws SQLException {
         EventQuery eventQuery = new EventQuery(filter);
-        try (PreparedStatement query = connection.prepareStatement(eventQuery.sql())) {
-            for (int rowLimit = filter.limit(); ; rowLimit *= 2) {
-                eventQuery.bind(query, rowLimit);
-                List<Optional<ClusterEvent>> rows = read(query);
-                List<ClusterEvent> events = rows.stream()
-                        .flatMap(Optional::stream)
-                        .limit(filter.limit())
-                        .toList();
-                if (events.size() == filter.limit() || rows.size() < rowLimit) {
-                    return events;
-                }
+        for (int rowLimit = filter.limit(); ; rowLimit *= 2) {
+            List<Optional<ClusterEvent>> rows = eventQuery.limitedTo(rowLimit).list(connection, EventTable::event);
+            List<ClusterEvent> events = rows.stream()
+                    .flatMap(Optional::stream)
+                    .limit(filter.limit())
+                    .toList();
+            if (events.size() == filter.limit() || rows.size() < rowLimit) {
+                return events;
             }
-        }
-    }
-
-    private static List<Optional<ClusterEvent>> read(PreparedStatement query) throws SQLException {
-        try (ResultSet rows = query.executeQuery()) {
-            List<Optional<ClusterEvent>> events = new ArrayList<>();
-            while (rows.next()) {
-                events.add(event(rows));
-            }
-            return events;
         }
     }
 
@@ -154,18 +120,12 @@ public final class EventTable {
                 data(row.getString("data")));
         return new ClusterEvent(
                 row.getString("event_id"),
-                instant(row, "event_timestamp"),
+                Sql.instant(row, "event_timestamp"),
                 new ClusterId(row.getString("cluster")),
                 subject,
                 outcome,
-                instant(row, "logged"),
+                Sql.instant(row, "logged"),
                 data(row.getString("labels")));
-    }
-
-    private static Instant instant(ResultSet row, String column) throws SQLException {
-        return row.getObject(column, OffsetDateTime.class)
-                .withOffsetSameInstant(ZoneOffset.UTC)
-                .toInstant();
     }
 
     private static int nodeNumber(@Nullable NodeId node) {

@@ -2,11 +2,10 @@ package io.pgbaton.monitor.history.table;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.pgbaton.service.jdbc.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -137,13 +136,12 @@ public class HistoryDatabase {
     }
 
     private void reportOutdatedViews() throws SQLException {
-        try (Connection connection = source.getConnection();
-                Statement query = connection.createStatement();
-                ResultSet views = query.executeQuery("SELECT name FROM repmgr.outdated_views")) {
-            while (views.next()) {
+        try (Connection connection = source.getConnection()) {
+            for (String view :
+                    Sql.of("SELECT name FROM repmgr.outdated_views").list(connection, row -> row.getString(1))) {
                 LOG.error(
                         "The view {} reads a table that was replaced, so it misses new rows. Its owner must run the statement in repmgr.outdated_views.",
-                        views.getString(1));
+                        view);
             }
         }
     }

@@ -3,15 +3,14 @@ package io.pgbaton.monitor.history.table;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Maintains `repmgr.newest_samples`, the latest sample of each standby. It is written with every batch for a small
@@ -115,18 +114,18 @@ public final class NewestSamples {
     }
 
     private static void upsert(Connection connection, List<Sample> newest) throws SQLException {
-        try (PreparedStatement upsert = connection.prepareStatement(UPSERT)) {
-            set(upsert, 1, "text", newest, sample -> sample.cluster().name());
-            set(upsert, 2, "int4", newest, sample -> sample.primary().value());
-            set(upsert, 3, "int4", newest, sample -> sample.standby().value());
-            set(upsert, 4, "text", newest, sample -> sample.at().toString());
-            set(upsert, 5, "text", newest, sample -> text(sample.progress().applied()));
-            set(upsert, 6, "text", newest, sample -> text(sample.progress().primaryAt()));
-            set(upsert, 7, "text", newest, sample -> text(sample.progress().standbyAt()));
-            set(upsert, 8, "int8", newest, sample -> sample.progress().replicationLag());
-            set(upsert, 9, "int8", newest, sample -> sample.progress().applyLag());
-            upsert.executeUpdate();
-        }
+        Sql upsert = Sql.of(
+                UPSERT,
+                Sql.array("text", newest, sample -> sample.cluster().name()),
+                Sql.array("int4", newest, sample -> sample.primary().value()),
+                Sql.array("int4", newest, sample -> sample.standby().value()),
+                Sql.array("text", newest, sample -> sample.at().toString()),
+                Sql.array("text", newest, sample -> text(sample.progress().applied())),
+                Sql.array("text", newest, sample -> text(sample.progress().primaryAt())),
+                Sql.array("text", newest, sample -> text(sample.progress().standbyAt())),
+                Sql.array("int8", newest, sample -> sample.progress().replicationLag()),
+                Sql.array("int8", newest, sample -> sample.progress().applyLag()));
+        upsert.update(connection);
     }
 
     private static @Nullable String text(@Nullable Instant time) {
@@ -135,16 +134,5 @@ public final class NewestSamples {
 
     private static @Nullable String text(@Nullable Lsn position) {
         return position == null ? null : position.toString();
-    }
-
-    private static void set(
-            PreparedStatement upsert,
-            int index,
-            String type,
-            List<Sample> samples,
-            Function<Sample, @Nullable Object> value)
-            throws SQLException {
-        @Nullable Object[] values = samples.stream().map(value).toArray();
-        upsert.setArray(index, upsert.getConnection().createArrayOf(type, values));
     }
 }

@@ -1,6 +1,8 @@
 package io.pgbaton.monitor.history.table;
 
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -35,29 +37,27 @@ public final class NodeTable {
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
             for (ClusterRows cluster : changed) {
                 for (NodeRow row : cluster.rows()) {
-                    bind(insert, row);
-                    insert.addBatch();
+                    add(insert, row);
                 }
             }
             insert.executeBatch();
         }
     }
 
-    private static void bind(PreparedStatement insert, NodeRow row) throws SQLException {
-        insert.setString(1, row.cluster().name());
-        insert.setInt(2, row.node().value());
-        if (row.upstream() == null) {
-            insert.setNull(3, Types.INTEGER);
-        } else {
-            insert.setInt(3, row.upstream().value());
-        }
-        insert.setBoolean(4, row.registered().active());
-        insert.setString(5, row.profile().name());
-        insert.setString(6, row.registered().type());
-        insert.setString(7, row.profile().election().location());
-        insert.setInt(8, row.profile().election().priority());
-        insert.setString(9, row.conninfo());
-        insert.setString(10, row.replicationUser());
+    private static void add(PreparedStatement insert, NodeRow row) throws SQLException {
+        NodeId upstream = row.upstream();
+        Sql.addBatch(
+                insert,
+                row.cluster().name(),
+                row.node().value(),
+                Sql.nullable(Types.INTEGER, upstream == null ? null : upstream.value()),
+                row.registered().active(),
+                row.profile().name(),
+                row.registered().type(),
+                row.profile().election().location(),
+                row.profile().election().priority(),
+                row.conninfo(),
+                row.replicationUser());
     }
 
     /// Deletes the nodes that have left their cluster.
@@ -65,11 +65,9 @@ public final class NodeTable {
         String sql = "DELETE FROM repmgr.nodes WHERE cluster = ? AND node_id <> ALL (?)";
         try (PreparedStatement delete = connection.prepareStatement(sql)) {
             for (ClusterRows cluster : changed) {
-                Object[] kept =
-                        cluster.rows().stream().map(row -> row.node().value()).toArray();
-                delete.setString(1, cluster.cluster().name());
-                delete.setArray(2, connection.createArrayOf("int4", kept));
-                delete.addBatch();
+                Sql.TypedParameter kept =
+                        Sql.array("int4", cluster.rows(), row -> row.node().value());
+                Sql.addBatch(delete, cluster.cluster().name(), kept);
             }
             delete.executeBatch();
         }

@@ -1,22 +1,21 @@
 package io.pgbaton.monitor.history.table;
 
+import io.pgbaton.service.jdbc.Sql;
+import jakarta.inject.Singleton;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 /// Creates and drops table partitions. Several monitors may do so concurrently.
+@Singleton
 public final class Partitions {
 
     /// Hourly sample partitions up to this size get an index by cluster, which triples the cost of a write.
@@ -44,35 +43,25 @@ public final class Partitions {
 
     public static void create(Connection connection, Collection<PartitionedTable.Partition> slices)
             throws SQLException {
-        try (PreparedStatement add = connection.prepareStatement("SELECT repmgr.add_partition(?, ?, ?, ?)")) {
-            for (PartitionedTable.Partition slice : slices) {
-                add.setString(1, slice.table().relation());
-                add.setString(2, slice.name());
-                add.setObject(3, slice.begin());
-                add.setObject(4, slice.end());
-                try (ResultSet created = add.executeQuery()) {
-                    created.next();
-                    if (created.getBoolean(1)
-                            && slice.table() == PartitionedTable.SAMPLES
-                            && isSmall(connection, slice)) {
-                        execute(connection, "CREATE INDEX ON repmgr." + slice.name() + " (cluster, last_monitor_time)");
-                    }
-                }
+        String sql = "SELECT repmgr.add_partition(?, ?, ?, ?)";
+        for (PartitionedTable.Partition slice : slices) {
+            boolean created = Sql.of(sql, slice.table().relation(), slice.name(), slice.begin(), slice.end())
+                    .one(connection, row -> row.getBoolean(1));
+            if (created && slice.table() == PartitionedTable.SAMPLES && isSmall(connection, slice)) {
+                Sql.execute(connection, "CREATE INDEX ON repmgr." + slice.name() + " (cluster, last_monitor_time)");
             }
         }
     }
 
     private static boolean isSmall(Connection connection, PartitionedTable.Partition slice) throws SQLException {
         String sql = "SELECT coalesce(greatest(pg_relation_size(to_regclass(?)), pg_relation_size(to_regclass(?))), 0)";
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            // The partition is created early in the previous hour, so only the hour before that is complete.
-            query.setString(1, "repmgr." + slice.previous().name());
-            query.setString(2, "repmgr." + slice.previous().previous().name());
-            try (ResultSet size = query.executeQuery()) {
-                size.next();
-                return size.getLong(1) < MAX_INDEXED_BYTES;
-            }
-        }
+        // The partition is created early in the previous hour, so only the hour before that is complete.
+        PartitionedTable.Partition previous = slice.previous();
+        return Sql.of(
+                        sql,
+                        "repmgr." + previous.name(),
+                        "repmgr." + previous.previous().name())
+                .one(connection, row -> row.getLong(1) < MAX_INDEXED_BYTES);
     }
 
     /// Whether this sample rate makes an hourly partition too large to index. Earlier partitions do not reveal this
@@ -85,8 +74,8 @@ public final class Partitions {
     /// writers would queue behind it.
     public static void dropIndex(Connection connection, PartitionedTable.Partition samples) throws SQLException {
         // Longer than the one second after which autovacuum releases its lock.
-        execute(connection, "SET LOCAL lock_timeout = '1500ms'");
-        execute(connection, """
+        Sql.execute(connection, "SET LOCAL lock_timeout = '1500ms'");
+        Sql.execute(connection, """
                 DO $$ BEGIN
                     DROP INDEX IF EXISTS repmgr.%s_cluster_last_monitor_time_idx;
                 EXCEPTION WHEN lock_not_available THEN NULL;
@@ -97,69 +86,39 @@ public final class Partitions {
     /// Whether the sample partition for this time has an index by cluster.
     public static boolean isIndexed(Connection connection, Instant at) throws SQLException {
         String sql = "SELECT count(*) <> 1 FROM pg_indexes WHERE schemaname = 'repmgr' AND tablename = ?";
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, PartitionedTable.SAMPLES.at(at).name());
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return row.getBoolean(1);
-            }
-        }
+        return Sql.of(sql, PartitionedTable.SAMPLES.at(at).name()).one(connection, row -> row.getBoolean(1));
     }
 
     /// Drops the partitions that contain only rows older than `keep`, and records the time from which the table is
     /// complete.
     public void drop(Connection connection, PartitionedTable table, Duration keep, Instant now) throws SQLException {
-        OffsetDateTime oldest = now.minus(keep).atOffset(ZoneOffset.UTC);
-        List<String> tooOld = new ArrayList<>();
-        OffsetDateTime begin = null;
-        String sql = """
+        Instant oldest = now.minus(keep);
+        NavigableMap<Instant, String> byEnd = new TreeMap<>();
+        Sql partitions = Sql.of("""
                 SELECT c.relname, substring(pg_get_expr(c.relpartbound, c.oid) FROM 'TO \\(''([^'']+)''\\)')::timestamptz AS high
                   FROM pg_inherits AS i JOIN pg_class AS c ON c.oid = i.inhrelid
                  WHERE i.inhparent = to_regclass(?) ORDER BY high
-                """;
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, "repmgr." + table.relation());
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    OffsetDateTime high = rows.getObject(2, OffsetDateTime.class);
-                    if (!high.isAfter(oldest)) {
-                        tooOld.add(rows.getString(1));
-                        begin = high;
-                    }
-                }
-            }
-        }
-        if (begin != null) {
+                """, "repmgr." + table.relation());
+        partitions.forEach(connection, row -> byEnd.put(Sql.instant(row, "high"), row.getString(1)));
+        NavigableMap<Instant, String> tooOld = byEnd.headMap(oldest, true);
+        if (!tooOld.isEmpty()) {
             // Queries on other partitions must not wait long behind the drop.
-            execute(connection, "SET LOCAL lock_timeout = '2s'");
-            for (String name : tooOld) {
-                execute(connection, "DROP TABLE repmgr." + name);
+            Sql.execute(connection, "SET LOCAL lock_timeout = '2s'");
+            for (String name : tooOld.values()) {
+                Sql.execute(connection, "DROP TABLE repmgr." + name);
             }
-            setCompleteSince(connection, table.relation(), begin);
-            known.removeIf(slice -> tooOld.contains(slice.name()));
+            String sql = "UPDATE repmgr.history_begins SET since = ? WHERE relation = ? AND since < ?";
+            Sql.of(sql, tooOld.lastKey(), table.relation(), tooOld.lastKey()).update(connection);
+            known.removeIf(slice -> tooOld.containsValue(slice.name()));
         }
     }
 
     /// Returns the time from which the table is complete, or [Instant#MIN] if nothing has been dropped.
     public static Instant completeSince(Connection connection, PartitionedTable table) throws SQLException {
         String sql = "SELECT since FROM repmgr.history_begins WHERE relation = ? AND since > '-infinity'";
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, table.relation());
-            try (ResultSet row = query.executeQuery()) {
-                return row.next() ? row.getObject(1, OffsetDateTime.class).toInstant() : Instant.MIN;
-            }
-        }
-    }
-
-    private static void setCompleteSince(Connection connection, String relation, OffsetDateTime since)
-            throws SQLException {
-        String sql = "UPDATE repmgr.history_begins SET since = ? WHERE relation = ? AND since < ?";
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
-            update.setObject(1, since);
-            update.setString(2, relation);
-            update.setObject(3, since);
-            update.executeUpdate();
-        }
+        return Sql.of(sql, table.relation())
+                .find(connection, row -> Sql.instant(row, "since"))
+                .orElse(Instant.MIN);
     }
 
     /// Deletes the samples from before the table was partitioned once the newest has expired. Queries then use
@@ -169,18 +128,9 @@ public final class Partitions {
                 UPDATE repmgr.history_begins SET since = '-infinity'
                  WHERE relation = 'rollups' AND since > '-infinity' AND since < ?
                 """;
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
-            update.setObject(1, now.minus(keep).atOffset(ZoneOffset.UTC));
-            if (update.executeUpdate() == 1) {
-                execute(connection, "SET LOCAL lock_timeout = '2s'");
-                execute(connection, "TRUNCATE repmgr.samples_before");
-            }
-        }
-    }
-
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+        if (Sql.of(sql, now.minus(keep)).update(connection) == 1) {
+            Sql.execute(connection, "SET LOCAL lock_timeout = '2s'");
+            Sql.execute(connection, "TRUNCATE repmgr.samples_before");
         }
     }
 }

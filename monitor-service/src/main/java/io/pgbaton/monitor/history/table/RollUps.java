@@ -1,10 +1,8 @@
 package io.pgbaton.monitor.history.table;
 
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -65,15 +63,12 @@ public final class RollUps {
 
     /// Marks the minutes of these epoch seconds for rollup. Call it in the transaction that writes the samples.
     public static void markDue(Connection connection, LongStream seconds) throws SQLException {
-        Object[] minutes = seconds.map(second -> Math.floorDiv(second, 60) * 60)
+        List<Instant> minutes = seconds.map(second -> Math.floorDiv(second, 60) * 60)
                 .distinct()
-                .mapToObj(minute -> Instant.ofEpochSecond(minute).toString())
-                .toArray();
+                .mapToObj(Instant::ofEpochSecond)
+                .toList();
         String sql = "INSERT INTO repmgr.rollups_due SELECT unnest(?::timestamptz[]), interval '1 minute'";
-        try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            insert.setArray(1, connection.createArrayOf("timestamptz", minutes));
-            insert.executeUpdate();
-        }
+        Sql.of(sql, Sql.array("timestamptz", minutes, Instant::toString)).update(connection);
     }
 
     /// Rolls up the newest completed minutes, or the newest completed hour, with new rows. Returns false if nothing
@@ -87,14 +82,10 @@ public final class RollUps {
             OffsetDateTime last = minutes.get().last();
             summarizeBrinIndexes(connection);
             rollUp(connection, MINUTE, PartitionedTable.MINUTES, minutes.get().first(), last.plusMinutes(1));
-            try (PreparedStatement insert = connection.prepareStatement("""
+            Sql.of("""
                     INSERT INTO repmgr.rollups_due
                     SELECT DISTINCT date_trunc('hour', at, 'UTC'), interval '1 hour' FROM unnest(ARRAY[?, ?]::timestamptz[]) AS at
-                    """)) {
-                insert.setObject(1, minutes.get().first());
-                insert.setObject(2, last);
-                insert.executeUpdate();
-            }
+                    """, minutes.get().first(), last).update(connection);
             return true;
         }
         Optional<DueRange> hour = takeDue(connection, "1 hour", "3 minutes");
@@ -106,12 +97,8 @@ public final class RollUps {
     }
 
     private static boolean tryLock(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SELECT pg_try_advisory_xact_lock(hashtext('repmgr.rollups_due'))")) {
-            row.next();
-            return row.getBoolean(1);
-        }
+        return Sql.of("SELECT pg_try_advisory_xact_lock(hashtext('repmgr.rollups_due'))")
+                .one(connection, row -> row.getBoolean(1));
     }
 
     private record DueRange(OffsetDateTime first, OffsetDateTime last) {}
@@ -131,37 +118,28 @@ public final class RollUps {
                                 RETURNING d.since)
                 SELECT min(since), max(since) FROM taken
                 """.formatted(span, grace);
-        try (Statement delete = connection.createStatement();
-                ResultSet row = delete.executeQuery(sql)) {
-            row.next();
+        return Sql.of(sql).one(connection, row -> {
             OffsetDateTime first = row.getObject(1, OffsetDateTime.class);
             return first == null
                     ? Optional.empty()
                     : Optional.of(new DueRange(first, row.getObject(2, OffsetDateTime.class)));
-        }
+        });
     }
 
     /// Summarizes the BRIN ranges filled since the last vacuum, which would otherwise all be scanned.
     private static void summarizeBrinIndexes(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("""
-                    SELECT brin_summarize_new_values(i.inhrelid) FROM pg_inherits AS i
-                     WHERE i.inhparent = 'repmgr.samples_time'::regclass
-                    """);
-        }
+        Sql.execute(connection, """
+                SELECT brin_summarize_new_values(i.inhrelid) FROM pg_inherits AS i
+                 WHERE i.inhparent = 'repmgr.samples_time'::regclass
+                """);
     }
 
     private static void rollUp(
             Connection connection, String sql, PartitionedTable table, OffsetDateTime from, OffsetDateTime to)
             throws SQLException {
         Partitions.create(connection, List.of(table.at(from.toInstant()), table.at(to.toInstant())));
-        try (Statement settings = connection.createStatement();
-                PreparedStatement insert = connection.prepareStatement(sql)) {
-            // The groups of 10,000 clusters do not fit in the default 4 MB.
-            settings.execute("SET LOCAL work_mem = '64MB'");
-            insert.setObject(1, from);
-            insert.setObject(2, to);
-            insert.executeUpdate();
-        }
+        // The groups of 10,000 clusters do not fit in the default 4 MB.
+        Sql.execute(connection, "SET LOCAL work_mem = '64MB'");
+        Sql.of(sql, from, to).update(connection);
     }
 }

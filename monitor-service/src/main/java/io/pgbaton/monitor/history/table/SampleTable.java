@@ -3,20 +3,17 @@ package io.pgbaton.monitor.history.table;
 import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
@@ -158,21 +155,12 @@ public final class SampleTable {
 
     public static List<HistorySample> read(Connection connection, Range range) throws SQLException {
         Resolution resolution = availableResolution(connection, range);
-        try (PreparedStatement query = connection.prepareStatement(resolution.sql)) {
-            query.setString(1, range.cluster().name());
-            setNode(query, 2, range.standby());
-            setNode(query, 3, range.standby());
-            query.setObject(4, range.from().truncatedTo(resolution.unit).atOffset(ZoneOffset.UTC));
-            query.setObject(5, range.to().atOffset(ZoneOffset.UTC));
-            query.setInt(6, range.limit());
-            try (ResultSet rows = query.executeQuery()) {
-                List<HistorySample> samples = new ArrayList<>();
-                while (rows.next()) {
-                    samples.add(sample(rows));
-                }
-                return samples.reversed();
-            }
-        }
+        Sql.TypedParameter standby =
+                Sql.nullable(Types.INTEGER, range.standby().map(NodeId::value).orElse(null));
+        Instant from = range.from().truncatedTo(resolution.unit);
+        return Sql.of(resolution.sql, range.cluster().name(), standby, standby, from, range.to(), range.limit())
+                .list(connection, SampleTable::sample)
+                .reversed();
     }
 
     /// Falls back to a coarser table if the finer one does not cover the period.
@@ -189,20 +177,12 @@ public final class SampleTable {
                 : Resolution.MINUTES;
     }
 
-    private static void setNode(PreparedStatement query, int index, Optional<NodeId> node) throws SQLException {
-        query.setObject(index, node.map(NodeId::value).orElse(null), Types.INTEGER);
-    }
-
     private static HistorySample sample(ResultSet row) throws SQLException {
         return new HistorySample(
                 row.getObject(1, OffsetDateTime.class).toInstant(),
                 new NodeId(row.getInt(2)),
                 new NodeId(row.getInt(3)),
-                bigint(row, 4),
-                bigint(row, 5));
-    }
-
-    private static @Nullable Long bigint(ResultSet row, int column) throws SQLException {
-        return row.getObject(column, Long.class);
+                row.getObject(4, Long.class),
+                row.getObject(5, Long.class));
     }
 }

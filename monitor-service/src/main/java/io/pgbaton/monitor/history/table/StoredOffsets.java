@@ -1,9 +1,10 @@
 package io.pgbaton.monitor.history.table;
 
+import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,17 +32,10 @@ public final class StoredOffsets {
     }
 
     public static Map<Integer, Long> read(Connection connection, String topic) throws SQLException {
-        try (PreparedStatement query =
-                connection.prepareStatement("SELECT partition, next_offset FROM repmgr.positions WHERE topic = ?")) {
-            query.setString(1, topic);
-            try (ResultSet rows = query.executeQuery()) {
-                Map<Integer, Long> positions = new HashMap<>();
-                while (rows.next()) {
-                    positions.put(rows.getInt(1), rows.getLong(2));
-                }
-                return positions;
-            }
-        }
+        Map<Integer, Long> positions = new HashMap<>();
+        Sql.of("SELECT partition, next_offset FROM repmgr.positions WHERE topic = ?", topic)
+                .forEach(connection, row -> positions.put(row.getInt(1), row.getLong(2)));
+        return positions;
     }
 
     /// Advances the offsets. Returns false if another monitor advanced them first or the database has lost them;
@@ -62,19 +56,10 @@ public final class StoredOffsets {
         try (PreparedStatement upsert = connection.prepareStatement(sql)) {
             // A fixed order prevents deadlocks between monitors.
             for (Map.Entry<Integer, Span.Step> partition : new TreeMap<>(read.steps()).entrySet()) {
-                upsert.setString(1, read.topic());
-                upsert.setInt(2, partition.getKey());
-                upsert.setLong(3, partition.getValue().to());
-                upsert.setLong(4, partition.getValue().from());
-                upsert.setLong(5, partition.getValue().from());
-                upsert.addBatch();
+                Span.Step step = partition.getValue();
+                Sql.addBatch(upsert, read.topic(), partition.getKey(), step.to(), step.from(), step.from());
             }
-            for (int moved : upsert.executeBatch()) {
-                if (moved == 0) {
-                    return false;
-                }
-            }
-            return true;
+            return Arrays.stream(upsert.executeBatch()).noneMatch(moved -> moved == 0);
         }
     }
 }
