@@ -8,80 +8,43 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.receiver.AcknowledgementWebhook;
 import io.pgbaton.notifier.receiver.Secret;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that an acknowledgment in an external service stops the escalation and unblocks a failover that is waiting
 /// for the minimum failover interval.
-@RealKafka
-@RealPostgres
 @Tag("integration")
-class AcknowledgementTest {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+@Tag("features")
+class AcknowledgementTest extends NotifierTestBase {
     private static final Secret HOOK_KEY = Secret.of("PagerDuty-signs-with-this");
 
-    private final String cluster = "ack" + UUID.randomUUID().toString().substring(0, 8);
+    @AutoClose
     private final ContractServer pager = new ContractServer(_ -> new ContractServer.Reply(202, ""));
-    private final ReceivingMailbox escalationMailbox = new ReceivingMailbox();
 
-    @TempDir
-    private Path directory;
-
-    private PostgresServer postgres;
-    private RunningNotifier notifier;
-
-    @BeforeEach
-    void start(KafkaBroker broker, PostgresServer postgres) {
-        this.postgres = postgres;
-        notifier = new RunningNotifier(broker, postgres.jdbcUrl(), directory, """
-                smtp: {host: 127.0.0.1, port: %d, tls: disabled, from: pgbaton@example.com}
-                acknowledge-failovers: "%s"
+    private void startEscalatingAfter(String delay) {
+        notifier.environment("KEY", "0123456789abcdef0123456789ABCDEF")
+                .environment("HOOK", HOOK_KEY.text())
+                .environment("OLD", "the-key-before-this-one");
+        start("""
+                acknowledge-failovers: $CLUSTER
                 subscriptions:
                   - name: on-call
-                    match: {clusters: "%s*"}
+                    match: {clusters: $CLUSTER}
                     to:
                       pagerduty: ${env:KEY}
                       webhook-secret: ["${env:OLD}", "${env:HOOK}"]
                       url: "%s"
                       allow-private: true
-                    escalate: {after: 12s, to: {email: boss@example.com}}
-                """.formatted(
-                                escalationMailbox.port(),
-                                cluster,
-                                cluster,
-                                pager.address("").url()))
-                .environment("KEY", "0123456789abcdef0123456789ABCDEF")
-                .environment("HOOK", HOOK_KEY.text())
-                .environment("OLD", "the-key-before-this-one")
-                .start();
-        await().atMost(TIMEOUT).until(notifier::isReady);
-        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
-    }
-
-    @AfterEach
-    void stop() {
-        notifier.close();
-        pager.close();
-        escalationMailbox.close();
+                    escalate: {after: %s, to: {email: boss@example.com}}
+                """.formatted(pager.address("").url(), delay));
     }
 
     private String alertOpened() {
@@ -99,12 +62,12 @@ class AcknowledgementTest {
     }
 
     private String logged(String what) {
-        return postgres.query("SELECT " + what + " FROM notifier.deliveries WHERE cluster = '" + cluster
-                + "' AND target_kind = 'mail' AND turn = 'escalates'");
+        return query("SELECT " + what + " FROM notifier.deliveries WHERE target_kind = 'mail' AND turn = 'escalates'");
     }
 
-    @Test
+    @ConcurrentTest
     void pagerDutyAcknowledgementStopsEscalationAndUnblocksFailover() throws DeliveryLogException {
+        startEscalatingAfter("12s");
         ClusterEvent refused = Events.of(EventKind.FAILOVER_REFUSED, cluster, "");
         notifier.publish(new ClusterEvent(
                 refused.id(),
@@ -130,7 +93,7 @@ class AcknowledgementTest {
 
         await().atMost(TIMEOUT).until(() -> logged("state").equals("withheld"));
         assertThat(logged("why_dead")).isEqualTo("the incident is acknowledged or resolved");
-        assertThat(escalationMailbox.messages()).isEmpty();
+        assertThat(mailbox.messages()).isEmpty();
         assertThat(notifier.read(Topic.REQUESTS, cluster))
                 .singleElement()
                 .asString()
@@ -142,23 +105,24 @@ class AcknowledgementTest {
                 .hasSize(1);
     }
 
-    @Test
+    @ConcurrentTest
     void escalatesUnacknowledgedIncident() {
+        startEscalatingAfter("1s");
         notifier.publish(Events.of(EventKind.FAILOVER_HALTED, cluster, "two timelines"));
 
-        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 1);
-        assertThat(ReceivingMailbox.header(escalationMailbox.messages().getFirst(), "Subject"))
-                .contains("ACTION REQUIRED");
+        awaitMails(1);
+        assertThat(subjects().getFirst()).contains("ACTION REQUIRED");
     }
 
-    @Test
+    @ConcurrentTest
     void sendsResolutionToEscalationReceivers() {
+        startEscalatingAfter("1s");
         notifier.publish(Events.of(EventKind.FAILOVER_REFUSED, cluster, "no standby is available"));
         alertOpened();
 
-        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 1);
+        awaitMails(1);
         await().atMost(TIMEOUT).until(() -> logged("state").equals("delivered"));
         notifier.publish(Events.of(EventKind.FAILOVER_PROMOTE, cluster, "n2 is primary"));
-        await().atMost(TIMEOUT).until(() -> escalationMailbox.messages().size() == 2);
+        awaitMails(2);
     }
 }

@@ -8,57 +8,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.incident.IncidentKey;
-import java.nio.file.Path;
-import java.time.Duration;
+import jakarta.mail.internet.MimeMultipart;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/// Tests that a grouped PagerDuty alert is resolved by the successor of the notifier that opened it.
-@RealKafka
-@RealPostgres
+/// Tests that simultaneous alerts of many clusters are grouped.
 @Tag("integration")
-class GroupedAlertTest {
+class GroupedAlertTest extends NotifierTestBase {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(4);
-    private static final int CLUSTERS = 8;
-
-    private final String fleet = "a" + UUID.randomUUID().toString().substring(0, 8);
-
-    @TempDir
-    private Path directory;
-
-    private RunningNotifier notifier(KafkaBroker broker, PostgresServer postgres, ReceivingHook pager) {
-        RunningNotifier notifier = new RunningNotifier(
-                        broker, postgres.jdbcUrl(), directory, """
-                subscriptions:
-                  - name: oncall
-                    match: {clusters: "%s-*"}
-                    to: {pagerduty: "${env:ROUTING_KEY}", name: "%s", url: "%s", allow-private: true}
-                """.formatted(fleet, fleet, pager.url()))
-                .environment("ROUTING_KEY", "0123456789abcdef0123456789abcdef")
-                .with("group", fleet)
-                .start();
-        await().atMost(TIMEOUT).until(notifier::isReady);
-        return notifier;
-    }
-
-    private ClusterEvent[] all(EventKind kind) {
-        return IntStream.range(0, CLUSTERS)
-                .mapToObj(i -> Events.of(kind, fleet + "-" + i, "test details"))
+    private ClusterEvent[] all(int clusters, EventKind kind) {
+        return IntStream.range(0, clusters)
+                .mapToObj(i -> Events.of(kind, cluster + "-" + i, "test details"))
                 .toArray(ClusterEvent[]::new);
     }
 
-    private static List<String> groupedAlertActions(ReceivingHook pager) {
-        return pager.received().stream()
+    private List<String> groupedAlertActions() {
+        return hook.received().stream()
                 .map(request -> json(request.body()))
                 .filter(alert -> alert.path("dedup_key").asText().equals(IncidentKey.MANY.text()))
                 .map(alert -> alert.path("event_action").asText())
@@ -73,21 +40,48 @@ class GroupedAlertTest {
         }
     }
 
-    @Test
-    void nextNotifierResolvesGroupedAlert(KafkaBroker broker, PostgresServer postgres) {
-        try (ReceivingHook pager = new ReceivingHook()) {
-            try (RunningNotifier first = notifier(broker, postgres, pager)) {
-                first.publish(all(EventKind.FAILOVER_STARTED));
-                await().atMost(TIMEOUT)
-                        .untilAsserted(
-                                () -> assertThat(groupedAlertActions(pager)).contains("trigger"));
-            }
-            try (RunningNotifier next = notifier(broker, postgres, pager)) {
-                next.publish(all(EventKind.FAILOVER_PROMOTE));
-                await().atMost(TIMEOUT)
-                        .untilAsserted(
-                                () -> assertThat(groupedAlertActions(pager)).endsWith("resolve"));
-            }
-        }
+    @ConcurrentTest
+    void nextNotifierResolvesGroupedAlert() {
+        notifier.environment("ROUTING_KEY", "0123456789abcdef0123456789abcdef");
+        start("""
+                subscriptions:
+                  - name: oncall
+                    match: {clusters: "$CLUSTER-*"}
+                    to: {pagerduty: "${env:ROUTING_KEY}", name: pager, url: "$HOOK", allow-private: true}
+                """);
+        notifier.publish(all(8, EventKind.FAILOVER_STARTED));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(groupedAlertActions()).contains("trigger"));
+
+        restart();
+        notifier.publish(all(8, EventKind.FAILOVER_PROMOTE));
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(groupedAlertActions()).endsWith("resolve"));
+    }
+
+    @ConcurrentTest
+    @Tag("features")
+    void groupsSimultaneousAlertsAndLogsEveryDelivery() throws Exception {
+        start("""
+                page: https://pgbaton.example.com
+                subscriptions:
+                  - name: dba
+                    match: {clusters: "$CLUSTER-*", severity: WARNING}
+                    to: {email: dba@example.com}
+                """);
+        int clusters = 200;
+        notifier.publish(all(clusters, EventKind.FAILOVER_STARTED));
+
+        awaitLogged(clusters, "target_kind = 'mail' AND state = 'delivered'");
+        assertThat(subjects())
+                .hasSize(2)
+                .last()
+                .asString()
+                .satisfies(folded -> assertThat(folded.replaceAll("\\R ", " "))
+                        .contains("MANY INCIDENTS: 199 clusters: the cluster has lost its primary (199)"));
+        MimeMultipart parts = (MimeMultipart) mailbox.messages().getLast().getContent();
+        assertThat(String.valueOf(parts.getBodyPart(0).getContent()))
+                .contains(cluster + "-17", cluster + "-199", "View in pgbaton: https://pgbaton.example.com/");
     }
 }

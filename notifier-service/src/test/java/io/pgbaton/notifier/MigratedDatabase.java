@@ -13,12 +13,16 @@ public final class MigratedDatabase {
     public static DataSource on(PostgresServer postgres) {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(postgres.jdbcUrl());
+        migrate(source);
+        return source;
+    }
+
+    static void migrate(DataSource source) {
         Flyway.configure()
                 .dataSource(source)
                 .locations("db/notifier")
                 .schemas("notifier")
                 .load()
                 .migrate();
-        return source;
     }
 }

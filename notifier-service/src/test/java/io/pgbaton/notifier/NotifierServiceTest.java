@@ -6,95 +6,52 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.access.MetricsLinter;
+import io.pgbaton.fleet.access.MetricsReference;
+import io.pgbaton.fleet.access.Promtool;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.enterprise.inject.spi.CDI;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Tests the configuration, REST API, health checks and metrics under Quarkus.
 @QuarkusTest
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
-// The test that counts deliveries must run first.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("integration")
-class NotifierServiceTest {
+class NotifierServiceTest extends NotifierApiTestBase {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @TestHTTPResource
-    private @Nullable URI service;
-
-    private final HttpClient http = HttpClient.newHttpClient();
+    @BeforeEach
+    void awaitLog() {
+        await().atMost(TIMEOUT).until(() -> get("/api/v1/silences").statusCode() == 200);
+    }
 
     /// Strips the trailing comma that the exporter writes after labels.
     private String metrics() {
         return get("/metrics").body().replace(",}", "}");
     }
 
-    private HttpResponse<String> get(String path) {
-        try {
-            return http.send(
-                    HttpRequest.newBuilder(Objects.requireNonNull(service).resolve(path))
-                            .timeout(Duration.ofSeconds(30))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     private HttpResponse<String> change(String method, String path, String body, String edition) {
-        return send(method, "/api/v1/subscriptions" + path, body, "If-Match", edition);
-    }
-
-    private HttpResponse<String> send(String method, String path, String body, String header, String edition) {
-        try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(
-                            Objects.requireNonNull(service).resolve(path))
-                    .timeout(Duration.ofSeconds(30))
-                    .header("Content-Type", "application/json")
-                    .method(method, HttpRequest.BodyPublishers.ofString(body));
-            if (!edition.isEmpty()) {
-                request.header(header, edition);
-            }
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        String target = "/api/v1/subscriptions" + path;
+        return edition.isEmpty()
+                ? send(method, target, body, "Content-Type", JSON)
+                : send(method, target, body, "Content-Type", JSON, "If-Match", edition);
     }
 
     @Test
     void createsUpdatesAndDeletesSubscriptions() {
-        await().atMost(TIMEOUT).until(() -> get("/api/v1/silences").statusCode() == 200);
         String tag = get("/api/v1/subscriptions").headers().firstValue("ETag").orElseThrow();
 
         assertThat(change("PUT", "/team", "{\"to\":{\"topic\":\"t\"}}", "").statusCode())
@@ -120,7 +77,6 @@ class NotifierServiceTest {
 
     @Test
     void validatesMultiLineFile() {
-        await().atMost(TIMEOUT).until(() -> get("/api/v1/silences").statusCode() == 200);
 
         assertThat(change(
                                 "POST",
@@ -131,19 +87,8 @@ class NotifierServiceTest {
                 .isEqualTo("{\"subscriptions\":1,\"receivers\":1}");
     }
 
-    private void publish(ClusterEvent event) {
-        String servers = System.getProperty(ServiceTestResources.SERVERS);
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers), new ByteArraySerializer(), new ByteArraySerializer())) {
-            byte[] key = event.cluster().name().getBytes(StandardCharsets.UTF_8);
-            var _ = producer.send(new ProducerRecord<>(Topic.EVENTS.topicName(), key, JsonCodec.write(event)));
-        }
-    }
-
     @Test
-    @Order(1)
     void deliversLogsAndCountsEvent() throws IOException {
-        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         ClusterEvent event = Events.failover("service-test");
 
         publish(event);
@@ -162,16 +107,46 @@ class NotifierServiceTest {
         assertThat(get("/api/v1/deliveries?cluster=service-test").body()).contains(event.id());
         assertThat(get("/api/v1/deliveries?cluster=another").body()).isEqualTo("[]");
         assertThat(MetricsLinter.problems(get("/metrics").body())).isEmpty();
+        int delivered =
+                all("/api/v1/deliveries?target=webhook:sink&state=delivered").size();
         // the delivery leaves the backlog shortly after it is logged
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains(
-                                "notifier_deliveries_total{result=\"delivered\",target_kind=\"webhook\"} 1.0",
+                                "notifier_deliveries_total{result=\"delivered\",target_kind=\"webhook\"} " + delivered
+                                        + ".0",
                                 "notifier_backlog{place=\"memory\"} 0.0",
                                 "notifier_dead_letters_total",
                                 "notifier_retry_age_seconds",
                                 "notifier_breaker_state{target=\"webhook:sink\"} 0.0"));
         assertThat(get("/q/health/live").statusCode()).isEqualTo(200);
+        assertMetricsAreValidAndDocumented();
+    }
+
+    /// Some metrics appear only after the first delivery.
+    private void assertMetricsAreValidAndDocumented() throws IOException {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(metrics())
+                        .contains(
+                                "pgbaton_notifier_delivery_latency_seconds_count{", "pgbaton_notifier_breaker_state{"));
+
+        assertThat(Promtool.problems(get("/metrics").body())).isEmpty();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(List.of(
+                                "backlog",
+                                "breaker_state",
+                                "dead_letters_total",
+                                "deliveries_total",
+                                "delivery_latency_seconds_count",
+                                "delivery_latency_seconds_max",
+                                "events_total",
+                                "log_available",
+                                "log_lost_notes",
+                                "reader_holding",
+                                "retry_age_seconds"))
+                        .allSatisfy(name -> assertThat(metrics()).containsPattern("\nnotifier_" + name + "[{ ]")));
+        assertThat(MetricsReference.difference("notifier", get("/metrics").body()))
+                .isEmpty();
     }
 
     @Test
@@ -195,18 +170,19 @@ class NotifierServiceTest {
 
     @Test
     void resolvesIncidentManuallyOnlyOnce() throws IOException {
-        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         publish(Events.of(EventKind.SERVER_DOWN, "declared-over", "test details"));
         await().atMost(TIMEOUT).until(() -> get("/api/v1/incidents").body().contains("declared-over"));
-        String id = json("/api/v1/incidents").at("/0/id").asText();
+        String id = json("/api/v1/incidents?cluster=declared-over").at("/0/id").asText();
         String resolve = "/api/v1/incidents/" + id + "/resolve";
 
-        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "Content-Type", JSON)
+                        .statusCode())
                 .isEqualTo(200);
 
         await().atMost(TIMEOUT).until(() -> !get("/api/v1/incidents").body().contains(id));
         assertThat(get("/api/v1/incidents?all=true").body()).contains("resolved this incident: test details");
-        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "", "").statusCode())
+        assertThat(send("POST", resolve, "{\"by\":\"alice\"}", "Content-Type", JSON)
+                        .statusCode())
                 .isEqualTo(409);
     }
 
@@ -226,21 +202,22 @@ class NotifierServiceTest {
 
     @Test
     void paginatesListsAndHonorsIfNoneMatch() throws IOException {
-        await().atMost(TIMEOUT).until(() -> get("/q/health/ready").statusCode() == 200);
         for (String standby : List.of("a", "b", "c", "d", "e")) {
-            publish(Events.of(EventKind.CHILD_NODE_DISCONNECT, "service-test", "standby " + standby + " detached"));
+            publish(Events.of(
+                    EventKind.CHILD_NODE_DISCONNECT, "service-test-pages", "standby " + standby + " detached"));
         }
-        String deliveries = "/api/v1/deliveries?cluster=service-test&event=child_node_disconnect&target=webhook:sink";
+        String deliveries =
+                "/api/v1/deliveries?cluster=service-test-pages&event=child_node_disconnect&target=webhook:sink";
         await().atMost(TIMEOUT).until(() -> all(deliveries + "&state=delivered").size() == 5);
 
-        for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test")) {
+        for (String list : List.of(deliveries, "/api/v1/incidents?cluster=service-test-pages")) {
             assertThat(json(list + "&limit=2")).hasSize(2);
             assertThat(all(list + "&limit=2")).hasSize(5).isEqualTo(all(list));
             assertThat(all(list + "&since=2999-01-01T00:00:00Z")).isEmpty();
             assertThat(get(list + "&before=nowhere").statusCode()).isEqualTo(400);
             String tag = get(list).headers().firstValue("ETag").orElseThrow();
-            assertThat(send("GET", list, "", "If-None-Match", tag).statusCode()).isEqualTo(304);
-            assertThat(send("GET", list + "&limit=2", "", "If-None-Match", tag).statusCode())
+            assertThat(get(list, "If-None-Match", tag).statusCode()).isEqualTo(304);
+            assertThat(get(list + "&limit=2", "If-None-Match", tag).statusCode())
                     .isEqualTo(200);
         }
         assertThat(all(deliveries + "&state=dead")).isEmpty();

@@ -30,6 +30,11 @@ final class PlainChannel implements EventsSource, AutoCloseable {
 
     private static final String PREFIX = "mp.messaging.incoming." + NotifierChannel.NAME + ".";
 
+    static {
+        // Mutiny sets up context propagation on first use, and fails if two channels trigger that at once.
+        var _ = Uni.createFrom().item(() -> "");
+    }
+
     private final Map<String, String> settings = new HashMap<>();
     private final Vertx vertx = Vertx.vertx();
     private Optional<ReactiveKafkaConsumer<byte[], byte[]>> client = Optional.empty();

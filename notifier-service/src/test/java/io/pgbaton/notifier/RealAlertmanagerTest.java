@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.junit.RealPostgres;
-import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.notifier.contract.ContractServer;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
@@ -15,58 +11,39 @@ import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.incidentlog.SilenceTable;
 import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.Silence;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the notifier against two real Alertmanager replicas.
-@RealKafka
-@RealPostgres
 @Tag("integration")
-class RealAlertmanagerTest {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
-    private final String cluster = "am" + UUID.randomUUID().toString().substring(0, 8);
+@Tag("features")
+class RealAlertmanagerTest extends NotifierTestBase {
     private final ContractServer webhook = new ContractServer(_ -> new ContractServer.Reply(200, ""));
-
-    @TempDir
-    private Path directory;
 
     private RunningAlertmanager first;
     private RunningAlertmanager second;
-    private RunningNotifier notifier;
 
     @BeforeEach
-    void startAll(KafkaBroker broker, PostgresServer postgres) {
+    void startAll() {
         int gossip = FreePort.next();
         String receiver = webhook.address("/").url().toString();
         first = new RunningAlertmanager(directory.resolve("am1"), receiver, gossip, 0);
         second = new RunningAlertmanager(directory.resolve("am2"), receiver, FreePort.next(), gossip);
-        notifier = new RunningNotifier(
-                        broker, postgres.jdbcUrl(), directory, """
+        notifier.with("alerts.repeat", "1s").with("alerts.silences", "1s");
+        start("""
                 subscriptions:
                   - name: alerts
-                    match: {clusters: "%s"}
+                    match: {clusters: $CLUSTER}
                     to: {alertmanager: ["%s", "%s"], name: am, allow-private: true}
-                """.formatted(cluster, first.url(), second.url()))
-                .with("alerts.repeat", "1s")
-                .with("alerts.silences", "1s")
-                .start();
-        await().atMost(TIMEOUT).until(notifier::isReady);
+                """.formatted(first.url(), second.url()));
     }
 
     @AfterEach
     void stopAll() {
-        notifier.close();
         first.close();
         second.close();
         webhook.close();
@@ -80,7 +57,7 @@ class RealAlertmanagerTest {
                 .toList();
     }
 
-    @Test
+    @ConcurrentTest
     void firesOnEveryReplicaAfterRestartAndResolves() {
         notifier.publish(Events.of(EventKind.SERVER_DOWN, cluster, "the server crashed"));
         await().atMost(TIMEOUT).untilAsserted(() -> {
@@ -98,7 +75,7 @@ class RealAlertmanagerTest {
         assertThat(first.firing(cluster)).isEmpty();
     }
 
-    @Test
+    @ConcurrentTest
     void synchronizesSilencesInBothDirections() throws DeliveryLogException {
         Instant until = Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.SECONDS);
         SilenceTable local = notifier.operations().silences();
@@ -108,7 +85,6 @@ class RealAlertmanagerTest {
                 Instant.now(),
                 until,
                 new Silence.Origin("alice", "new disks"));
-        await().atMost(TIMEOUT).until(() -> notifier.metric("notifier.log.available") == 1);
         local.save(List.of(silence));
 
         String expected = "active, alice: new disks, until " + until;
@@ -140,7 +116,7 @@ class RealAlertmanagerTest {
                         .noneMatch(each -> each.id().endsWith(remoteId)));
     }
 
-    @Test
+    @ConcurrentTest
     void completedFailoverKeepsFiring() {
         notifier.publish(Events.of(EventKind.FAILOVER_STARTED, cluster, "n1 is down"), Events.failover(cluster));
 

@@ -39,7 +39,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.flywaydb.core.Flyway;
 import org.postgresql.Driver;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -79,7 +78,7 @@ final class RunningNotifier implements AutoCloseable {
         settings.put("pgbaton.notifier.timeout", "20s");
         settings.put("pgbaton.notifier.incident.grace", "1s");
         settings.put("pgbaton.notifier.incident.settle", "3s");
-        createTopics();
+        createTopics(servers);
     }
 
     RunningNotifier with(String key, String value) {
@@ -125,12 +124,7 @@ final class RunningNotifier implements AutoCloseable {
                 .build()
                 .getConfigMapping(NotifierConfig.class);
         DataSource database = database();
-        Runnable migration = () -> Flyway.configure()
-                .dataSource(database)
-                .locations("db/notifier")
-                .schemas("notifier")
-                .load()
-                .migrate();
+        Runnable migration = () -> MigratedDatabase.migrate(database);
         meters = new SimpleMeterRegistry();
         try {
             SubscriptionsFile file = new SubscriptionsFile(subscriptions, environment::get);
@@ -216,7 +210,8 @@ final class RunningNotifier implements AutoCloseable {
 
     void publish(String key, byte[] value) {
         try (KafkaProducer<byte[], byte[]> producer = producer()) {
-            send(producer, key, value);
+            var _ = producer.send(
+                    new ProducerRecord<>(Topic.EVENTS.topicName(), key.getBytes(StandardCharsets.UTF_8), value));
         }
     }
 
@@ -227,11 +222,6 @@ final class RunningNotifier implements AutoCloseable {
                 Map.of("bootstrap.servers", servers, "acks", "all", "max.in.flight.requests.per.connection", 1),
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
-    }
-
-    private static void send(KafkaProducer<byte[], byte[]> producer, String key, byte[] value) {
-        var _ = producer.send(
-                new ProducerRecord<>(Topic.EVENTS.topicName(), key.getBytes(StandardCharsets.UTF_8), value));
     }
 
     /// Returns the values of the topic's records that are keyed by this cluster.
@@ -263,7 +253,7 @@ final class RunningNotifier implements AutoCloseable {
         return found;
     }
 
-    private void createTopics() {
+    static void createTopics(String servers) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
             for (Topic topic : List.of(Topic.EVENTS, Topic.DEAD_LETTERS, Topic.REQUESTS)) {
                 try {

@@ -55,8 +55,7 @@ public final class SecuredNotifier implements QuarkusTestResourceLifecycleManage
         KafkaBroker broker = KafkaBroker.shared();
         PostgresServer server = PostgresServer.running();
         postgres = Optional.of(server);
-        ServiceTestResources.createTopics(broker);
-        System.setProperty(ServiceTestResources.SERVERS, broker.bootstrapServers());
+        RunningNotifier.createTopics(broker.bootstrapServers());
         Path directory = TestDirectories.temporary("notifier");
         System.setProperty(DIRECTORY, directory.toString());
         System.setProperty(LOG, directory.resolve("notifier.log").toString());

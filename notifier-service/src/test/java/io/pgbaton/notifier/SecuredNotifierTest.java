@@ -4,35 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.notifier.contract.CallbackFixtures;
 import io.pgbaton.notifier.receiver.Secret;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.eclipse.microprofile.config.ConfigProvider;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,31 +27,8 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(value = SecuredNotifier.class, restrictToAnnotatedClass = true)
 @Tag("integration")
-class SecuredNotifierTest {
-
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+class SecuredNotifierTest extends NotifierApiTestBase {
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final String JSON = "application/json";
-
-    @TestHTTPResource
-    private @Nullable URI service;
-
-    private final HttpClient http = HttpClient.newHttpClient();
-
-    private HttpResponse<String> send(String method, String path, String body, String... headers) {
-        try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(
-                            Objects.requireNonNull(service).resolve(path))
-                    .timeout(Duration.ofSeconds(30))
-                    .method(method, HttpRequest.BodyPublishers.ofString(body));
-            if (headers.length > 0) {
-                request.headers(headers);
-            }
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     private HttpResponse<String> asAlice(String method, String path, String body) {
         return send(
@@ -77,14 +41,14 @@ class SecuredNotifierTest {
                 "Bearer " + System.getProperty(SecuredNotifier.TOKEN));
     }
 
-    private void awaitLog() {
+    @BeforeEach
+    void awaitLog() {
         await().atMost(TIMEOUT)
                 .until(() -> asAlice("GET", "/api/v1/silences", "").statusCode() == 200);
     }
 
     @Test
     void attributesSilenceToAuthenticatedUser() {
-        awaitLog();
         String silence = "{\"clusters\":\"orders\",\"until\":\"" + Instant.now().plusSeconds(60)
                 + "\",\"by\":\"mallory\",\"reason\":\"new disks\"}";
 
@@ -97,7 +61,6 @@ class SecuredNotifierTest {
 
     @Test
     void callbacksRequireSignatureInsteadOfLogin() {
-        awaitLog();
         String pressed = CallbackFixtures.slackButtonClick("take_on", "inc_0");
         String now = Long.toString(Instant.now().getEpochSecond());
         String key = SecuredNotifier.SECRETS.getOrDefault("slack-signing", "");
@@ -127,17 +90,6 @@ class SecuredNotifierTest {
                 .isEqualTo(415);
     }
 
-    private void publishEvent() {
-        ClusterEvent event = Events.of(EventKind.FAILOVER_HALTED, "secrets", "two timelines");
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", System.getProperty(ServiceTestResources.SERVERS)),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            byte[] key = event.cluster().name().getBytes(StandardCharsets.UTF_8);
-            var _ = producer.send(new ProducerRecord<>(Topic.EVENTS.topicName(), key, JsonCodec.write(event)));
-        }
-    }
-
     private static String tables() throws SQLException {
         StringBuilder all = new StringBuilder();
         String url = ConfigProvider.getConfig().getValue("quarkus.datasource.jdbc.url", String.class);
@@ -154,9 +106,7 @@ class SecuredNotifierTest {
 
     @Test
     void neverExposesSecretsWhenDeliveriesFail() throws Exception {
-        await().atMost(TIMEOUT).until(() -> send("GET", "/q/health/ready", "").statusCode() == 200);
-        awaitLog();
-        publishEvent();
+        publish(Events.of(EventKind.FAILOVER_HALTED, "secrets", "two timelines"));
         String deliveriesPath = "/api/v1/deliveries?limit=100&event=failover_halted";
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(

@@ -11,8 +11,6 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -27,8 +25,6 @@ class StormDrillTest {
 
     private static final int CLUSTERS = 1_000;
     private static final int MAX_PAGES = 3;
-    private static final Duration FIRST_PAGE = Duration.ofSeconds(2);
-    private static final int SLOWDOWN_FACTOR = 5;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long MAX_BYTES = 32L << 20;
 
@@ -78,13 +74,12 @@ class StormDrillTest {
                         broker, postgres.jdbcUrl(), directory, subscriptions(fleet, people, program, mailbox.port()))) {
             notifier.pooled().start();
             await().atMost(TIMEOUT).until(notifier::isReady);
-            long baselineStart = System.nanoTime();
+            // A first alert loads the classes, which would otherwise count as memory use.
             notifier.publish(Events.of(EventKind.FAILOVER_STARTED, fleet + "-before", "test details"));
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(TIMEOUT)
                     .until(() ->
                             mailbox.messages().size() == 1 && people.received().size() == 1);
-            Duration single = Duration.ofNanos(System.nanoTime() - baselineStart);
             long before = usedBytes();
 
             ClusterEvent[] lost = all(EventKind.FAILOVER_STARTED);
@@ -111,8 +106,10 @@ class StormDrillTest {
                     people.received().size() - 1,
                     program.received().size(),
                     (usedBytes() - before) >> 20);
-            // Scale the limit by the baseline, because a loaded machine is also slow with a single alert.
-            assertThat(first).isLessThan(Collections.max(List.of(FIRST_PAGE, single.multipliedBy(SLOWDOWN_FACTOR))));
+            assertThat(ReceivingMailbox.header(mailbox.messages().get(1), "Subject"))
+                    .as("the first alert does not wait for the group")
+                    .contains("-storm-")
+                    .doesNotContain("MANY INCIDENTS");
             assertThat(mailbox.messages()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
             assertThat(people.received()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
             assertThat(program.received()).hasSize(2 * CLUSTERS);

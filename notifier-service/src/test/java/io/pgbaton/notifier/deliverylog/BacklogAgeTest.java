@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
+import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.time.Instant;
-import org.flywaydb.core.Flyway;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @Tag("integration")
@@ -23,18 +23,10 @@ class BacklogAgeTest {
     @Test
     void intendedWaitsAreNotDelays(PostgresServer postgres) throws DeliveryLogException {
         postgres.execute("DROP SCHEMA IF EXISTS notifier CASCADE");
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(postgres.jdbcUrl());
+        DataSource source = MigratedDatabase.on(postgres);
         Database database = new Database(source);
-        BufferedDeliveryLog log = new BufferedDeliveryLog(
-                new DeliveryLog(database, "test"),
-                new DisabledReceivers(database),
-                () -> Flyway.configure()
-                        .dataSource(source)
-                        .locations("db/notifier")
-                        .schemas("notifier")
-                        .load()
-                        .migrate());
+        BufferedDeliveryLog log =
+                new BufferedDeliveryLog(new DeliveryLog(database, "test"), new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
         DeliveryLogReader reader = new DeliveryLogReader(source);
         Instant now = Instant.now();

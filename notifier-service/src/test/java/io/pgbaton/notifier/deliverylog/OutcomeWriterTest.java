@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
+import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Attempt;
 import io.pgbaton.notifier.delivery.AttemptOutcome;
 import io.pgbaton.notifier.delivery.DeliveryProgress;
@@ -19,10 +20,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.flywaydb.core.Flyway;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @Tag("integration")
@@ -51,18 +51,10 @@ class OutcomeWriterTest {
     @Test
     void slowDatabaseBlocksWritersBrieflyAndLosesNothing(PostgresServer postgres)
             throws SQLException, InterruptedException, DeliveryLogException {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(postgres.jdbcUrl());
+        DataSource source = MigratedDatabase.on(postgres);
         Database database = new Database(source);
-        BufferedDeliveryLog log = new BufferedDeliveryLog(
-                new DeliveryLog(database, "test"),
-                new DisabledReceivers(database),
-                () -> Flyway.configure()
-                        .dataSource(source)
-                        .locations("db/notifier")
-                        .schemas("notifier")
-                        .load()
-                        .migrate());
+        BufferedDeliveryLog log =
+                new BufferedDeliveryLog(new DeliveryLog(database, "test"), new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
         OutcomeWriter writer = new OutcomeWriter(log, new OutcomeWriter.Bounds(CAPACITY, Duration.ofMillis(50)));
         writer.start();

@@ -44,8 +44,10 @@ class SmtpSenderTest {
     private final Delivery delivery =
             Events.delivery(Events.failover("orders"), "on-call", ReceiverId.mail("dba@example.com"));
 
+    /// Shared, so that the key is generated once.
     @TempDir
-    private Path directory;
+    @SuppressWarnings("NullAway.Init")
+    private static Path directory;
 
     private AttemptOutcome send(int port, SmtpConfig.Tls tls, String trusted, Optional<SmtpConfig.Login> login) {
         SmtpConfig smtp = new SmtpConfig(
