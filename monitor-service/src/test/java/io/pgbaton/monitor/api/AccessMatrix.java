@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
@@ -112,12 +111,8 @@ record AccessMatrix(URI baseUri) {
                                 .formatted(cluster, dryRun)));
     }
 
-    /// Creates the two clusters and waits until a fleet-wide administrator can see them.
+    /// Creates the two clusters and waits until the monitor is ready and a fleet-wide administrator can see them.
     void createClusters(Caller admin) {
-        PostgresServer history = SharedKafkaAndHistory.history();
-        if (!history.isRunning()) {
-            history.start();
-        }
         try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
             for (String cluster : List.of("orders-eu", "billing")) {
                 bus.publish(Views.steady(cluster, 1, 2));
@@ -127,6 +122,7 @@ record AccessMatrix(URI baseUri) {
             bus.flush();
         }
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(outcome(admin, "GET", "/q/health/ready")).isEqualTo('A');
             for (String path : List.of("/clusters/orders-eu", "/clusters/billing", "/history?cluster=billing")) {
                 assertThat(outcome(admin, "GET", "/api/v1" + path)).as(path).isEqualTo('A');
             }

@@ -4,19 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -26,7 +24,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -42,12 +39,11 @@ import org.junit.jupiter.api.Test;
 /// Tests authorization with TLS enabled, using certificates, tokens and a browser.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
+@WithTestResource(SecuredMonitor.class)
 @Tag("integration")
 class AccessMatrixTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final double TIMEOUT_MILLIS = (double) TIMEOUT.toMillis();
 
     @TestHTTPResource(value = "/", tls = true)
     @SuppressWarnings("NullAway.Init")
@@ -128,7 +124,7 @@ class AccessMatrixTest {
         Map<String, String> labels = Map.of("team", "stock", "tier", "1");
         ClusterView plain = Views.steady("stock", 1, 2);
         try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
-            bus.publish(withNodeLabels(Views.steady("pretender", 1, 2), labels));
+            bus.publish(Views.labelled(Views.steady("pretender", 1, 2), labels));
             bus.publish(withCommandLabels(plain, labels, 1));
             bus.flush();
             HttpClient admin = client(SecuredMonitor.userTls("root", "admin", "*"));
@@ -156,25 +152,6 @@ class AccessMatrixTest {
                 view.phase(),
                 view.members(),
                 view.policy().with(StandingOrders.NONE.label(labels)));
-    }
-
-    /// Applies labels as if they were set in agent.conf.
-    private static ClusterView withNodeLabels(ClusterView view, Map<String, String> labels) {
-        List<ClusterView.Member> members = view.members().stream()
-                .map(member -> new ClusterView.Member(
-                        member.node(),
-                        new NodeProfile(
-                                member.profile().name(),
-                                member.profile().kind(),
-                                member.profile().election(),
-                                member.profile().address(),
-                                member.profile().software(),
-                                member.profile().upstream(),
-                                labels),
-                        true,
-                        null))
-                .toList();
-        return new ClusterView(view.cluster(), view.version(), view.reign(), view.phase(), members, view.policy());
     }
 
     private void assertAudited(HttpClient admin) {
@@ -314,39 +291,25 @@ class AccessMatrixTest {
 
     @Test
     void loginLinkOpensWebUiOnce() throws Exception {
-        String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
-        try (Playwright playwright = Playwright.create(
-                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-                Browser browser = playwright
-                        .chromium()
-                        .launch(new BrowserType.LaunchOptions()
-                                .setExecutablePath(Path.of(path))
-                                .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking")));
-                Page page = browser.newPage(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
-            page.setDefaultTimeout(TIMEOUT_MILLIS);
+        try (HeadlessBrowser browser = new HeadlessBrowser();
+                Page page = browser.open(new Browser.NewPageOptions().setIgnoreHTTPSErrors(true))) {
             String link = linkFor(SecuredMonitor.token("alice", "viewer", "orders-*"));
             page.navigate(link);
             page.waitForURL(baseUri.toString());
 
             assertThat(page.locator("[data-testid=visitor]").textContent()).isEqualTo("alice");
-            awaitVisible(page.locator("[data-testid=cluster-orders-eu]"));
+            page.locator("[data-testid=cluster-orders-eu]").waitFor();
             assertThat(page.locator("[data-testid=cluster-billing]").count()).isZero();
             assertThat(page.locator("[data-testid=audit]").count()).isZero();
 
             page.locator("#log-out").click();
-            awaitVisible(page.locator("[data-testid=login]"));
+            page.locator("[data-testid=login]").waitFor();
             page.navigate(link);
             PlaywrightAssertions.assertThat(page.locator("[data-testid=problem]"))
                     .containsText("This login link has already been used or has expired");
             page.locator("#token").fill("no token");
             page.locator("[data-testid=login] button").click();
-            awaitVisible(page.locator("[data-testid=problem]"));
+            page.locator("[data-testid=problem]").waitFor();
         }
-    }
-
-    private static void awaitVisible(Locator locator) {
-        PlaywrightAssertions.assertThat(locator)
-                .isVisible(new com.microsoft.playwright.assertions.LocatorAssertions.IsVisibleOptions()
-                        .setTimeout(TIMEOUT_MILLIS));
     }
 }

@@ -3,27 +3,21 @@ package io.pgbaton.monitor.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.fixture.Node;
-import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
@@ -33,44 +27,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests the browser security headers, and that the web UI works with them. Does not need the history database.
+/// Tests the browser security headers, and that the web UI works with them.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @Tag("integration")
-class BrowserSecurityTest {
-
-    private static final double TIMEOUT_MILLIS = 60_000;
-
-    @TestHTTPResource("/")
-    @SuppressWarnings("NullAway.Init")
-    URI baseUri;
+class BrowserSecurityTest extends MonitorApiTestBase {
 
     @Test
+    @Tag("features")
     void webUiWorksUnderItsContentSecurityPolicy() {
-        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
-                Playwright playwright = Playwright.create(
-                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-                Browser browser = playwright.chromium().launch(chromium());
-                Page page = browser.newPage()) {
+        try (HeadlessBrowser browser = new HeadlessBrowser();
+                Page page = browser.open(new Browser.NewPageOptions())) {
             List<String> violations = new CopyOnWriteArrayList<>();
             page.onConsoleMessage(message -> Optional.of(message.text())
                     .filter(text -> text.contains("Content Security Policy"))
                     .ifPresent(violations::add));
-            bus.publish(Views.steady("seen", 1, 2));
-            bus.publish(Node.of("seen", 1).described());
-            bus.publish(Node.of("seen", 1).primary(1, 9_000));
-            bus.publish(Node.of("seen", 2).standby(1, 1, 8_000, 7_000));
-            bus.flush();
+            publisher.publish(Views.steady("seen", 1, 2));
+            publisher.publish(Node.of("seen", 1).described());
+            publisher.publish(Node.of("seen", 1).primary(1, 9_000));
+            publisher.publish(Node.of("seen", 2).standby(1, 1, 8_000, 7_000));
+            publisher.flush();
 
             page.navigate(baseUri.resolve("/?q=seen").toString());
-            eventually(page.locator("[data-testid=cluster-seen]")).isVisible(visibleTimeout());
+            eventually(page.locator("[data-testid=cluster-seen]")).isVisible();
             page.navigate(baseUri.resolve("/clusters/seen").toString());
-            eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", attributeTimeout());
-            eventually(page.locator("#chart canvas")).isVisible(visibleTimeout());
+            eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live");
+            eventually(page.locator("#chart canvas")).isVisible();
             String hostile = "<img src=x onerror=alert(1)>";
-            bus.publish(Views.event("seen", "seen-1", EventKind.SERVER_UP, hostile, Instant.now()));
-            bus.flush();
-            eventually(page.locator("[data-id=seen-1] svg")).isVisible(visibleTimeout());
+            publisher.publish(Views.event("seen", "seen-1", EventKind.SERVER_UP, hostile, Instant.now()));
+            publisher.flush();
+            eventually(page.locator("[data-id=seen-1] svg")).isVisible();
             eventually(page.locator("[data-id=seen-1] .details")).hasText(hostile);
 
             assertThat(violations).isEmpty();
@@ -130,28 +116,13 @@ class BrowserSecurityTest {
     private String sendRaw(String requestLine, String... headers) throws IOException {
         String request = requestLine + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
         try (Socket socket = new Socket(baseUri.getHost(), baseUri.getPort())) {
-            socket.setSoTimeout((int) TIMEOUT_MILLIS);
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    private static BrowserType.LaunchOptions chromium() {
-        String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
-        return new BrowserType.LaunchOptions()
-                .setExecutablePath(Path.of(path))
-                .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking"));
-    }
-
     private static LocatorAssertions eventually(Locator locator) {
         return PlaywrightAssertions.assertThat(locator);
-    }
-
-    private static LocatorAssertions.IsVisibleOptions visibleTimeout() {
-        return new LocatorAssertions.IsVisibleOptions().setTimeout(TIMEOUT_MILLIS);
-    }
-
-    private static LocatorAssertions.HasAttributeOptions attributeTimeout() {
-        return new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT_MILLIS);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /// Sends malformed and oversized requests to a service with TLS and authentication.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@QuarkusTestResource(value = SecuredMonitor.class, restrictToAnnotatedClass = true)
+@WithTestResource(SecuredMonitor.class)
 @Tag("integration")
 class HostileClientsTest {
 

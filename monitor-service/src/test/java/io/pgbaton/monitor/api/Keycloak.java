@@ -19,7 +19,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// A real OIDC provider with two users: alice is in the group `dba` and bob is not. The build unpacks Keycloak for
-/// the long tests.
+/// the monitor shard.
 public @SuppressWarnings("InlineFormatString") // the JSON is easier to read inline
 final class Keycloak implements QuarkusTestResourceLifecycleManager {
 
@@ -102,7 +102,7 @@ final class Keycloak implements QuarkusTestResourceLifecycleManager {
             }
         }
         throw new IllegalStateException(
-                "Keycloak was not found in " + directory + ": run with -Dtest.long=none to unpack it");
+                "Keycloak was not found in " + directory + ": run ./verify --shard monitor to unpack it");
     }
 
     private static boolean isReady(String realm) {

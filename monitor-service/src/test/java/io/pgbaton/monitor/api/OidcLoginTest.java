@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
+import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
@@ -18,11 +17,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,16 +91,8 @@ class OidcLoginTest {
     @Test
     void browserLogsInThroughProvider() throws Exception {
         createClusters();
-        String path = Optional.ofNullable(System.getenv("CHROMIUM")).orElse("/usr/bin/chromium");
-        try (Playwright playwright = Playwright.create(
-                        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-                Browser browser = playwright
-                        .chromium()
-                        .launch(new BrowserType.LaunchOptions()
-                                .setExecutablePath(Path.of(path))
-                                .setArgs(List.of("--no-sandbox", "--disable-gpu", "--disable-background-networking")));
-                Page page = browser.newPage()) {
-            page.setDefaultTimeout((double) TIMEOUT.toMillis());
+        try (HeadlessBrowser browser = new HeadlessBrowser();
+                Page page = browser.open(new Browser.NewPageOptions())) {
             page.navigate(baseUri.toString());
             page.locator("[data-testid=provider]").click();
             page.locator("#username").fill("alice");

@@ -39,11 +39,22 @@ class OidcTokenTest {
     }
 
     @Test
+    @Tag("features")
     void groupGrantsExactlyItsRole() throws Exception {
         AccessMatrix matrix = new AccessMatrix(baseUri);
         matrix.createClusters(member("admin-of-all"));
 
         matrix.verify(client, (name, _, _) -> member(name));
+
+        HttpRequest audit = HttpRequest.newBuilder(baseUri.resolve("/api/v1/audit?limit=500"))
+                .header(
+                        "Authorization",
+                        "Bearer " + member("admin-of-all").token().orElseThrow())
+                .build();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(client.send(audit, HttpResponse.BodyHandlers.ofString())
+                                .body())
+                        .contains("Access denied to operator-of-orders: POST /api/v1/history/cleanup"));
     }
 
     @Test

@@ -18,19 +18,12 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.enterprise.inject.spi.CDI;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -38,128 +31,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/// Tests the whole service with a real broker. The history database starts at the end of the first test.
+/// Tests the whole service with a real broker and history database.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("integration")
-class RunningMonitorTest {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    @TestHTTPResource("/")
-    @SuppressWarnings("NullAway.Init")
-    URI baseUri;
-
-    private final HttpClient client = HttpClient.newHttpClient();
-
-    @SuppressWarnings("NullAway.Init")
-    private TestPublisher publisher;
-
-    private long sequence = System.nanoTime();
-
-    @BeforeEach
-    void connect() {
-        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
-    }
-
-    @AfterEach
-    void disconnect() {
-        publisher.close();
-    }
+class RunningMonitorTest extends MonitorApiTestBase {
 
     /// Removes the trailing comma that the exporter writes after the last label.
     private String metrics() {
         return get("/metrics").body().replace(",}", "}");
     }
 
-    private HttpResponse<String> get(String path) {
-        try {
-            return client.send(
-                    HttpRequest.newBuilder(baseUri.resolve(path))
-                            .timeout(Duration.ofSeconds(20))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new AssertionError("GET " + path + " failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
-    }
-
-    private void publishSteadyCluster(String cluster) {
-        publisher.publish(Views.steady(cluster, 1, 2));
-        publisher.publish(Node.of(cluster, 1).described());
-        sendHeartbeats(cluster);
-    }
-
-    private void sendHeartbeats(String cluster) {
-        sequence++;
-        publisher.publish(Node.of(cluster, 1).primary(sequence, 9_000));
-        publisher.publish(Node.of(cluster, 2).standby(sequence, 1, 8_000, 7_000));
-        publisher.flush();
-    }
-
-    private void awaitHealth(String cluster, String health) {
-        await().atMost(TIMEOUT).untilAsserted(() -> {
-            sendHeartbeats(cluster);
-            assertThat(get("/api/v1/clusters/" + cluster).body()).contains("\"health\":\"" + health + "\"");
-        });
-    }
-
-    private String queryHistory(String sql) {
-        return SharedKafkaAndHistory.history().query(sql);
-    }
-
     @Test
-    @Order(1)
-    void startsWithoutHistoryDatabaseAndCatchesUp() {
-        publishSteadyCluster("early");
-        publisher.publish(Views.event("early", "early-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
-        awaitHealth("early", "OK");
-
-        assertThat(get("/q/health/ready").statusCode()).isEqualTo(200);
-        // The fleet summary is refreshed periodically.
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(get("/api/v1/fleet").body()).contains("\"cluster\":\"early\""));
-        assertThat(get("/clusters/early").body()).contains("data-testid=\"node-early-2\"");
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(get("/api/v1/events?cluster=early"))
-                        .satisfies(response -> assertThat(response.body()).contains("early-1"))
-                        .satisfies(response -> assertThat(
-                                        response.headers().firstValue("Warning").orElse(""))
-                                .contains("the history database is unavailable")));
-        assertThat(get("/api/v1/history?cluster=early").statusCode()).isEqualTo(503);
-        // An empty list must not suggest that all is healthy while findings are not evaluated.
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                get("/api/v1/findings").headers().firstValue("Warning"))
-                        .hasValueSatisfying(why -> assertThat(why).contains("findings have not been evaluated since")));
-
-        SharedKafkaAndHistory.history().start();
-
-        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-            assertThat(queryHistory("SELECT count(*) FROM repmgr.events WHERE cluster = 'early'"))
-                    .isEqualTo("1");
-            assertThat(queryHistory("SELECT count(*) > 0 FROM repmgr.monitoring_history WHERE cluster = 'early'"))
-                    .isEqualTo("t");
-            assertThat(queryHistory("SELECT count(*) FROM repmgr.nodes WHERE cluster = 'early'"))
-                    .isEqualTo("2");
-        });
-        assertThat(get("/api/v1/history?cluster=early&node=2&limit=1").body()).contains("\"replicationLag\":1000");
-    }
-
-    @Test
-    @Order(2)
     void storesEveryEventOnceAfterDatabaseOutage() {
         PostgresServer history = SharedKafkaAndHistory.history();
         publishSteadyCluster("outage");
@@ -169,13 +55,16 @@ class RunningMonitorTest {
                 .untilAsserted(() -> assertThat(storedEvents("outage")).isEqualTo("50"));
 
         history.stop(StopMode.IMMEDIATE);
-        publishEvents("outage", 50, 400);
-        awaitHealth("outage", "OK");
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(
-                                get("/api/v1/events?cluster=outage&limit=1").body())
-                        .contains("outage-399"));
-        history.start();
+        try {
+            publishEvents("outage", 50, 400);
+            awaitHealth("outage", "OK");
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(
+                                    get("/api/v1/events?cluster=outage&limit=1").body())
+                            .contains("outage-399"));
+        } finally {
+            history.start();
+        }
 
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
@@ -197,7 +86,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(3)
     void countsAndSkipsMalformedAndUnknownRecords() {
         publisher.send(Topic.HEARTBEATS, "broken", "no JSON".getBytes(StandardCharsets.UTF_8));
         publisher.send(Topic.HEARTBEATS, "broken", "{\"type\":\"heartbeat\"}".getBytes(StandardCharsets.UTF_8));
@@ -222,7 +110,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(4)
     void returnsSingleLineErrorMessages() {
         publishSteadyCluster("known");
         awaitHealth("known", "OK");
@@ -252,12 +139,12 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(5)
+    @Tag("features")
     void streamSendsStatusThenEvents() throws Exception {
         publishSteadyCluster("streamed");
         awaitHealth("streamed", "OK");
         List<String> lines = new CopyOnWriteArrayList<>();
-        Thread reader = Thread.ofVirtual().start(() -> read("/api/v1/stream?cluster=streamed", lines));
+        Thread reader = read("/api/v1/stream?cluster=streamed", "", lines);
 
         await().atMost(TIMEOUT).until(() -> lines.contains("event:cluster"));
         publisher.publish(Views.event("streamed", "streamed-1", EventKind.SERVER_DOWN, "n2 stopped", Instant.now()));
@@ -278,15 +165,13 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(5)
     void removedClusterLeavesListsAndStreamsButKeepsItsEvents() {
         publishSteadyCluster("retired");
         awaitHealth("retired", "OK");
         List<String> stream = new CopyOnWriteArrayList<>();
         List<String> page = new CopyOnWriteArrayList<>();
-        List<Thread> readers = List.of(
-                Thread.ofVirtual().start(() -> read("/api/v1/stream?cluster=retired", stream)),
-                Thread.ofVirtual().start(() -> read("/live/fleet", page)));
+        List<Thread> readers =
+                List.of(read("/api/v1/stream?cluster=retired", "", stream), read("/live/fleet", "", page));
         await().atMost(TIMEOUT).until(() -> stream.contains("event:cluster") && page.contains("event:summaries"));
 
         publisher.publish(Views.removed(Views.steady("retired", 1, 2)));
@@ -305,20 +190,7 @@ class RunningMonitorTest {
         readers.forEach(Thread::interrupt);
     }
 
-    private void read(String path, List<String> lines) {
-        try {
-            client.send(HttpRequest.newBuilder(baseUri.resolve(path)).build(), HttpResponse.BodyHandlers.ofLines())
-                    .body()
-                    .forEach(lines::add);
-        } catch (IOException e) {
-            lines.add("ended: " + e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     @Test
-    @Order(6)
     void escapesNodeNames() {
         publishSteadyCluster("hostile");
         ClusterView view = Views.steady("hostile", 1, 2);
@@ -339,7 +211,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(6)
     void invalidEventDoesNotHideOthers() {
         Instant now = Instant.now();
         String event = new String(
@@ -364,7 +235,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(8)
     void consumesPartitionsAddedAtRuntime() {
         KafkaTopics.moveByAddingPartitions(SharedKafkaAndHistory.bootstrapServers(), "moved");
         publishSteadyCluster("moved");
@@ -377,7 +247,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(7)
     void filtersClustersByLabel() {
         publishSteadyCluster("unlabelled");
         awaitHealth("unlabelled", "OK");
@@ -398,7 +267,6 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(8)
     void servesAllWebAssetsLocally() {
         publishSteadyCluster("files");
         awaitHealth("files", "OK");
@@ -416,11 +284,11 @@ class RunningMonitorTest {
     }
 
     @Test
-    @Order(7)
+    @Tag("features")
     void exposesPersistentFindingInApiMetricsAndEvents() {
         publisher.publish(Views.steady("torn", 1, 2));
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            sequence++;
+            long sequence = TestPublisher.nextSequence();
             publisher.publish(Node.of("torn", 1).primary(sequence, 9_000));
             publisher.publish(Node.of("torn", 2).primary(sequence, 9_000));
             publisher.flush();
@@ -455,5 +323,17 @@ class RunningMonitorTest {
                 statement.execute("DELETE FROM " + table + " WHERE version = '9999'");
             }
         }
+    }
+
+    @Test
+    @Tag("features")
+    void servesReplicationHistory() {
+        publishSteadyCluster("sampled");
+
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            sendHeartbeats("sampled");
+            assertThat(get("/api/v1/history?cluster=sampled&node=2&limit=1").body())
+                    .contains("\"replicationLag\":1000");
+        });
     }
 }

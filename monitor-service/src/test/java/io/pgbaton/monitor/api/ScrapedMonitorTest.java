@@ -15,15 +15,9 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +25,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,27 +33,13 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @Tag("integration")
-class ScrapedMonitorTest {
+class ScrapedMonitorTest extends MonitorApiTestBase {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Path DASHBOARD = Path.of("..", "distribution", "src", "grafana", "pgbaton.json");
     private static final Pattern NAME = Pattern.compile("\\bpgbaton_\\w+");
 
-    @TestHTTPResource("/")
-    @SuppressWarnings("NullAway.Init")
-    URI baseUri;
-
-    @SuppressWarnings("NullAway.Init")
-    private TestPublisher publisher;
-
-    private long sequence = System.nanoTime();
-
     @BeforeEach
     void setUp() {
-        if (!SharedKafkaAndHistory.history().isRunning()) {
-            SharedKafkaAndHistory.history().start();
-        }
-        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
         publisher.publish(Views.labelled(Views.steady("scraped", 1, 2), Map.of("team", "payments")));
         publisher.publish(Views.steady("scraped-torn", 1, 2));
         await().atMost(TIMEOUT)
@@ -72,13 +51,8 @@ class ScrapedMonitorTest {
                                 "pgbaton_history_rows_total{"));
     }
 
-    @AfterEach
-    void tearDown() {
-        publisher.close();
-    }
-
     private void sendHeartbeats() {
-        sequence++;
+        long sequence = TestPublisher.nextSequence();
         publisher.publish(Node.of("scraped", 1).primary(sequence, 9_000));
         ServerVitals vitals = new ServerVitals(List.of(), List.of(), null, new ServerVitals.Ages(1, 0), Map.of());
         publisher.publish(Node.of("scraped", 1).described(vitals, Instant.now()));
@@ -88,17 +62,13 @@ class ScrapedMonitorTest {
         publisher.flush();
     }
 
-    private String metrics() throws IOException, InterruptedException {
+    private String metrics() {
         sendHeartbeats();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(baseUri.resolve("/metrics"))
-                    .timeout(Duration.ofSeconds(20))
-                    .build();
-            return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        }
+        return get("/metrics").body();
     }
 
     @Test
+    @Tag("features")
     void metricsPassLintAndAreDocumented() throws IOException, InterruptedException {
         String metrics = metrics();
 

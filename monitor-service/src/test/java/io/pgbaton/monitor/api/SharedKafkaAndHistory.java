@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Provides a running broker and a stopped history database, because the service must start without the database.
+/// Provides the shared broker and a new history database to every test application.
 public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycleManager {
 
     private static final String DIRECTORY = "pgbaton.test.history.folder";
@@ -28,6 +28,7 @@ public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycle
         Path directory = TestDirectories.temporary("history");
         PostgresServer history = PostgresServer.in(directory);
         history.initdb();
+        history.start();
         System.setProperty(DIRECTORY, directory.toString());
         System.setProperty(PORT, Integer.toString(history.port()));
         System.setProperty(BOOTSTRAP_SERVERS, broker.bootstrapServers());
@@ -70,7 +71,7 @@ public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycle
     }
 
     /// Finds the server through system properties, because Quarkus may load this class twice.
-    static PostgresServer history() {
+    public static PostgresServer history() {
         return PostgresServer.in(Path.of(System.getProperty(DIRECTORY)), Integer.getInteger(PORT));
     }
 

@@ -8,10 +8,8 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,14 +23,9 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @Tag("integration")
-class StreamGuideTest {
+class StreamGuideTest extends MonitorApiTestBase {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern COMMAND = Pattern.compile("(?ms)^```bash\\n# stream.sh\\n(.*?)^```$");
-
-    @TestHTTPResource("/")
-    @SuppressWarnings("NullAway.Init")
-    URI baseUri;
 
     @Test
     void examplePrintsClusterStatus() throws IOException {
@@ -48,16 +41,13 @@ class StreamGuideTest {
                 "-c",
                 guide.group(1));
 
-        try (TestPublisher bus = new TestPublisher(SharedKafkaAndHistory.bootstrapServers())) {
-            bus.publish(Views.steady("orders", 1, 2));
-            bus.publish(Node.of("orders", 1).described());
-            await().atMost(TIMEOUT).untilAsserted(() -> {
-                bus.publish(Node.of("orders", 1).primary(System.nanoTime(), 9_000));
-                bus.flush();
-                assertThat(ExternalCommand.tryToRun(Duration.ofSeconds(30), command)
-                                .output())
-                        .contains("event:cluster", "\"cluster\":\"orders\"");
-            });
-        }
+        publisher.publish(Views.steady("orders", 1, 2));
+        publisher.publish(Node.of("orders", 1).described());
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            publisher.publish(Node.of("orders", 1).primary(TestPublisher.nextSequence(), 9_000));
+            publisher.flush();
+            assertThat(ExternalCommand.tryToRun(Duration.ofSeconds(30), command).output())
+                    .contains("event:cluster", "\"cluster\":\"orders\"");
+        });
     }
 }

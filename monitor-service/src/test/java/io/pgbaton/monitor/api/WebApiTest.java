@@ -5,28 +5,21 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.ApiLinter;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +30,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,71 +38,14 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @Tag("integration")
-class WebApiTest {
+class WebApiTest extends MonitorApiTestBase {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern NEXT = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
-    @TestHTTPResource("/")
-    @SuppressWarnings("NullAway.Init")
-    URI baseUri;
-
-    private final HttpClient client = HttpClient.newHttpClient();
-
-    @SuppressWarnings("NullAway.Init")
-    private TestPublisher publisher;
-
-    @BeforeEach
-    void connect() {
-        PostgresServer history = SharedKafkaAndHistory.history();
-        if (!history.isRunning()) {
-            history.start();
-        }
-        publisher = new TestPublisher(SharedKafkaAndHistory.bootstrapServers());
-    }
-
-    @AfterEach
-    void disconnect() {
-        publisher.close();
-    }
-
-    private HttpResponse<String> get(String path, String... headers) {
-        return request("GET", path, "", headers);
-    }
-
-    private HttpResponse<String> request(String method, String path, String body, String... headers) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(baseUri.resolve(path))
-                .timeout(Duration.ofSeconds(20))
-                .method(
-                        method,
-                        body.isEmpty()
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(body));
-        return send(headers.length == 0 ? request : request.headers(headers), HttpResponse.BodyHandlers.ofString());
-    }
-
-    private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
-        try {
-            return client.send(request.build(), body);
-        } catch (IOException e) {
-            throw new AssertionError("Request failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
-    }
-
-    private static JsonNode json(String text) {
-        return JsonCodec.read(text.getBytes(StandardCharsets.UTF_8), JsonNode.class)
-                        instanceof JsonCodec.Known<JsonNode>(JsonNode value)
-                ? value
-                : JsonCodec.mapper().createObjectNode();
-    }
-
-    private void publishSteadyCluster(String cluster) {
+    private void publishLabelledCluster(String cluster) {
         publisher.publish(Views.labelled(Views.steady(cluster, 1, 2), Map.of("team", "payments")));
         publisher.publish(Node.of(cluster, 1).described());
-        long sequence = System.nanoTime();
+        long sequence = TestPublisher.nextSequence();
         publisher.publish(Node.of(cluster, 1).primary(sequence, 9_000));
         publisher.publish(Node.of(cluster, 2).standby(sequence, 1, 8_000, 8_000));
         publisher.flush();
@@ -139,7 +73,7 @@ class WebApiTest {
     void paginatesCachesAndCompressesLists() throws IOException {
         List<String> names =
                 IntStream.range(10, 24).mapToObj(number -> "page-" + number).toList();
-        names.forEach(this::publishSteadyCluster);
+        names.forEach(this::publishLabelledCluster);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(readAllPages("/api/v1/clusters?q=page-&limit=5", "cluster"))
                         .isEqualTo(names));
@@ -169,7 +103,7 @@ class WebApiTest {
 
     @Test
     void paginatesEventsWithEqualTimestamps() {
-        publishSteadyCluster("paged");
+        publishLabelledCluster("paged");
         List<String> ids =
                 IntStream.range(0, 40).mapToObj(number -> "paged-" + number).toList();
         ids.forEach(
@@ -187,7 +121,7 @@ class WebApiTest {
 
     @Test
     void omitsAuditEventsOnlyOnRequest() {
-        publishSteadyCluster("audited");
+        publishLabelledCluster("audited");
         publishEvent("audited", "audited-down", EventKind.SERVER_DOWN);
         // More audit events than the cluster's list of recent events holds.
         IntStream.range(0, 80)
@@ -208,7 +142,7 @@ class WebApiTest {
 
     @Test
     void resumesStreamFromLastEventId() throws InterruptedException {
-        publishSteadyCluster("resumed");
+        publishLabelledCluster("resumed");
         await().atMost(TIMEOUT).until(() -> get("/api/v1/clusters/resumed").statusCode() == 200);
         List<String> first = new CopyOnWriteArrayList<>();
         Thread reader = read("/api/v1/stream?cluster=resumed&severity=warning", "", first);
@@ -256,27 +190,9 @@ class WebApiTest {
                 .toList();
     }
 
-    private Thread read(String path, String last, List<String> lines) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(baseUri.resolve(path));
-        if (!last.isEmpty()) {
-            request.header("Last-Event-ID", last);
-        }
-        return Thread.ofVirtual().start(() -> {
-            try {
-                client.send(request.build(), HttpResponse.BodyHandlers.ofLines())
-                        .body()
-                        .forEach(lines::add);
-            } catch (IOException | UncheckedIOException e) {
-                lines.add("ended: " + e.getMessage());
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
-    }
-
     @Test
     void returnsProblemDocumentForInvalidRequest() {
-        publishSteadyCluster("asked");
+        publishLabelledCluster("asked");
         await().atMost(TIMEOUT).until(() -> get("/api/v1/clusters/asked").statusCode() == 200);
         assertThat(List.of(
                         "400 /api/v1/clusters?after=nowhere",
@@ -379,7 +295,7 @@ class WebApiTest {
     /// Sends each documented request and checks that the response has the documented fields.
     @Test
     void documentedExamplesMatchResponses() throws IOException {
-        publishSteadyCluster("orders");
+        publishLabelledCluster("orders");
         publisher.publish(
                 Views.event("orders", "orders-1", EventKind.FAILOVER_PROMOTE, "n2 was chosen", Instant.now()));
         publisher.flush();

@@ -3,7 +3,6 @@ package io.pgbaton.monitor.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.Topic;
@@ -17,11 +16,11 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.MonitoredCluster;
-import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.service.EventWriter;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,10 +28,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @Tag("integration")
@@ -46,15 +44,9 @@ class FindingReporterTest {
     private final Instant start = Instant.parse("2026-11-23T04:00:00Z");
     private long sequence;
 
-    private static HistoryDatabase database(PostgresServer server) {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(server.jdbcUrl());
-        Flyway flyway = Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .load();
-        return new HistoryDatabase(source, flyway, new SimpleMeterRegistry());
+    @BeforeEach
+    void dropFindings(PostgresServer server) {
+        HistorySchema.drop(server);
     }
 
     private List<ClusterSnapshot> lagging(int second, long bytes) {
@@ -74,15 +66,15 @@ class FindingReporterTest {
                         CommittedReader.fromNow(Map.of("bootstrap.servers", broker.bootstrapServers()), Topic.EVENTS);
                 EventWriter writer = new EventWriter(KafkaEndpoint.plain(broker.bootstrapServers()));
                 EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
-            FindingReporter first = new FindingReporter(database(server), unreachable);
-            FindingReporter second = new FindingReporter(database(server), writer);
+            FindingReporter first = new FindingReporter(HistorySchema.open(server), unreachable);
+            FindingReporter second = new FindingReporter(HistorySchema.open(server), writer);
             for (int at : List.of(0, 20, 40)) {
                 first.evaluate(() -> lagging(at, 40 * MB));
                 assertThat(second.evaluate(() -> lagging(at, 40 * MB))).hasSize(at == 40 ? 1 : 0);
             }
             first.publish(); // This monitor cannot reach Kafka and is then killed.
             second.publish();
-            FindingReporter third = new FindingReporter(database(server), writer);
+            FindingReporter third = new FindingReporter(HistorySchema.open(server), writer);
             for (int at : List.of(60, 90, 121)) {
                 third.evaluate(() -> lagging(at, 0));
                 third.publish();
@@ -119,7 +111,7 @@ class FindingReporterTest {
     @Test
     void adviceIsListedButEmitsNoEvent(PostgresServer server) throws Exception {
         try (EventWriter unused = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
-            FindingReporter reporter = new FindingReporter(database(server), unused);
+            FindingReporter reporter = new FindingReporter(HistorySchema.open(server), unused);
             reporter.evaluate(() -> lagging(0, 0));
 
             assertThat(reporter.evaluate(() -> lagging(601, 0)))
@@ -127,8 +119,6 @@ class FindingReporterTest {
                     .contains("witness_recommended");
             assertThat(server.query("SELECT count(*) FROM repmgr.unsent_events WHERE event::text LIKE '%witness%'"))
                     .isEqualTo("0");
-        } finally {
-            server.execute("DELETE FROM repmgr.findings WHERE finding = 'witness_recommended'");
         }
     }
 
@@ -155,7 +145,7 @@ class FindingReporterTest {
     @Test
     void opensDueFindingAfterDatabaseRecovers(PostgresServer server) throws Exception {
         try (EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
-            FindingReporter reporter = new FindingReporter(database(server), unreachable);
+            FindingReporter reporter = new FindingReporter(HistorySchema.open(server), unreachable);
             List<ClusterSnapshot> other = lagging(0, 40 * MB);
             reporter.evaluate(() -> other);
             server.stop(StopMode.IMMEDIATE);

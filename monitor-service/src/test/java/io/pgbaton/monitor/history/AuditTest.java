@@ -10,9 +10,9 @@ import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;
 import java.time.Instant;
@@ -25,11 +25,9 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @Tag("integration")
@@ -43,20 +41,12 @@ class AuditTest {
 
     @BeforeEach
     void empty() {
-        server.execute("DROP SCHEMA IF EXISTS repmgr CASCADE");
+        HistorySchema.drop(server);
     }
 
     /// Returns a new monitor instance that shares the database.
     private History monitor() {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(server.jdbcUrl());
-        Flyway flyway = Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .load();
-        SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-        return new History(new HistoryDatabase(source, flyway, metrics), new Partitions(), metrics);
+        return new History(HistorySchema.open(server), new Partitions(), new SimpleMeterRegistry());
     }
 
     private static ClusterEvent event(String cluster, String id, EventKind kind) {

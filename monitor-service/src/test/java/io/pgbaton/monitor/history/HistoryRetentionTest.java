@@ -16,6 +16,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.fixture.Views;
@@ -37,13 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Tests rollups, partitions and retention. Each test uses a new database.
+/// Tests rollups, partitions and retention. Each test uses a new schema.
 @RealPostgres
 @Tag("integration")
 class HistoryRetentionTest {
@@ -62,18 +62,10 @@ class HistoryRetentionTest {
 
     @BeforeEach
     void create(PostgresServer server) {
-        source.setUrl(server.createDatabase("h" + System.nanoTime()));
-        database = new HistoryDatabase(source, flyway("latest"), new SimpleMeterRegistry());
+        HistorySchema.drop(server);
+        source.setUrl(server.jdbcUrl());
+        database = HistorySchema.open(server);
         history = new History(database, partitions, new SimpleMeterRegistry());
-    }
-
-    private Flyway flyway(String version) {
-        return Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .target(version)
-                .load();
     }
 
     private static Sample sample(Instant at, long lag) {
@@ -294,7 +286,7 @@ class HistoryRetentionTest {
 
     @Test
     void migrationKeepsExistingRows() throws Exception {
-        flyway("31").migrate();
+        HistorySchema.migrations(source, "31").migrate();
         try (var connection = source.getConnection();
                 var statement = connection.createStatement()) {
             statement.execute("INSERT INTO repmgr.monitoring_history SELECT 'orders', 1, 2, date_trunc('minute', now())"

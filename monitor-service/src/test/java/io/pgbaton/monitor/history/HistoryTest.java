@@ -15,6 +15,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.EventFilter;
@@ -31,13 +32,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -61,14 +60,7 @@ class HistoryTest {
     @BeforeAll
     void connect(PostgresServer running) {
         server = running;
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(server.jdbcUrl());
-        Flyway flyway = Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .load();
-        database = new HistoryDatabase(source, flyway, metrics);
+        database = HistorySchema.open(server);
         history = new History(database, new Partitions(), metrics);
     }
 

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.history.table.SampleTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,12 +123,6 @@ class HistoryUpgradeTest {
     }
 
     private void migrateTo(String version) {
-        Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .target(version)
-                .load()
-                .migrate();
+        HistorySchema.migrations(source, version).migrate();
     }
 }

@@ -28,6 +28,8 @@ class TenThousandClustersTest {
     private static final LiveFleet FLEET = new LiveFleet(FindingThresholds.DEFAULTS);
     private static final FleetSummaries SUMMARIES = new FleetSummaries(FLEET, FailoverParameters.DEFAULTS);
 
+    private static long costOfWholeFleet;
+
     @BeforeAll
     static void fill() {
         for (int number = 0; number < CLUSTERS; number++) {
@@ -37,6 +39,7 @@ class TenThousandClustersTest {
         }
         sendHeartbeats(1);
         SUMMARIES.refresh(FLEET.clusters(), NOW);
+        costOfWholeFleet = costOfPage(CLUSTERS);
     }
 
     private static void sendHeartbeats(long sequence) {
@@ -69,7 +72,7 @@ class TenThousandClustersTest {
 
     @Test
     void pageCostsFractionOfWholeFleet() {
-        assertThat(costOfPage(PAGE)).isLessThan(costOfPage(CLUSTERS) / 20);
+        assertThat(costOfPage(PAGE)).isLessThan(costOfWholeFleet / 20);
     }
 
     @Test
@@ -94,6 +97,6 @@ class TenThousandClustersTest {
             JsonResponse _ = JsonResponse.of(SUMMARIES.current().changedSince(0));
         });
 
-        assertThat(summaries).isLessThan(costOfPage(CLUSTERS) / 20);
+        assertThat(summaries).isLessThan(costOfWholeFleet / 20);
     }
 }

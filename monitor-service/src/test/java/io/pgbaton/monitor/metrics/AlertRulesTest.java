@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the shipped alerting rules with promtool.
 @Tag("integration")
+@Tag("features")
 class AlertRulesTest {
 
     private static final Path DIRECTORY = Path.of("..", "distribution", "src", "prometheus");

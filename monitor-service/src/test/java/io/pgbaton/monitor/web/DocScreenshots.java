@@ -11,10 +11,10 @@ import io.pgbaton.monitor.fixture.HeadlessBrowser;
 import io.pgbaton.monitor.history.series.ClusterSeries;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -22,41 +22,49 @@ import org.jspecify.annotations.Nullable;
 /// data.
 record DocScreenshots(HeadlessBrowser browser, URI baseUri) {
 
-    private static final Path DIRECTORY = Path.of("..", "docs", "images");
+    static final boolean ARE_WRITTEN = Boolean.getBoolean("pgbaton.docs.write");
+
     private static final int POINTS = 300;
 
-    void takeAll() {
-        take("fleet-dark", "/", options(1440, 810, ColorScheme.DARK), "#map a");
-        take("cluster-light", "/clusters/orders?range=24h", options(1280, 960, ColorScheme.LIGHT), "#chart canvas");
-        takeDecision();
-        take(
-                "fleet-phone",
-                "/?sort=health",
-                options(390, 780, ColorScheme.DARK).setIsMobile(true).setHasTouch(true),
-                "#map a");
+    /// Returns the images by file name. Fails if a page lacks the content that its image must show.
+    Map<String, byte[]> takeAll() {
+        Browser.NewPageOptions phone =
+                options(390, 780, ColorScheme.DARK).setIsMobile(true).setHasTouch(true);
+        return Map.of(
+                "fleet-dark.png",
+                take("/", options(1440, 810, ColorScheme.DARK), "#map a"),
+                "cluster-light.png",
+                take("/clusters/orders?range=24h", options(1280, 960, ColorScheme.LIGHT), "#chart canvas"),
+                "decision-dark.png",
+                takeDecision(),
+                "fleet-phone.png",
+                take("/?sort=health", phone, "#map a"));
     }
 
     private static Browser.NewPageOptions options(int width, int height, ColorScheme scheme) {
         return new Browser.NewPageOptions().setViewportSize(width, height).setColorScheme(scheme);
     }
 
-    private void take(String name, String path, Browser.NewPageOptions options, String awaited) {
+    private byte[] take(String path, Browser.NewPageOptions options, String awaited) {
         try (Page page = browser.open(options)) {
             page.route("**/series?*", DocScreenshots::respondWithOneDay);
             page.navigate(baseUri.resolve(path).toString());
             page.locator(awaited).first().waitFor();
             page.locator("[data-testid=live][data-state=live]").waitFor();
-            page.waitForTimeout(2_000);
-            page.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve(name + ".png")));
+            if (ARE_WRITTEN) {
+                // Lets the animations finish.
+                page.waitForTimeout(2_000);
+            }
+            return page.screenshot();
         }
     }
 
-    private void takeDecision() {
+    private byte[] takeDecision() {
         try (Page page = browser.open(options(1280, 960, ColorScheme.DARK))) {
             page.navigate(baseUri.resolve("/clusters/orders").toString());
             Locator decision = page.locator(".p-decisions");
             decision.locator(".steps").waitFor();
-            decision.screenshot(new Locator.ScreenshotOptions().setPath(DIRECTORY.resolve("decision-dark.png")));
+            return decision.screenshot();
         }
     }
 

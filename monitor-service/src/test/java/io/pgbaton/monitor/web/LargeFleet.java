@@ -2,13 +2,15 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
+import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.monitor.api.SharedKafkaAndHistory;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Provides a dedicated broker, so that a large fleet does not affect other tests. There is no history database.
+/// Provides a dedicated broker, so that a large fleet does not affect other tests. The history database is down.
 public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
 
     private static final String BOOTSTRAP_SERVERS = "pgbaton.test.large.bus";
@@ -18,6 +20,7 @@ public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
 
     @Override
     public Map<String, String> start() {
+        SharedKafkaAndHistory.history().stop(StopMode.IMMEDIATE);
         directory = TestDirectories.temporary("large-fleet");
         broker = KafkaBroker.startIn(directory);
         KafkaTopics.createAll(broker, 6);

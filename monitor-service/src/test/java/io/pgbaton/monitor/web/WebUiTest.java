@@ -1,7 +1,7 @@
 package io.pgbaton.monitor.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
@@ -19,7 +19,10 @@ import io.pgbaton.monitor.fixture.Views;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +42,6 @@ import org.junit.jupiter.api.Test;
 class WebUiTest {
 
     private static final int CLUSTERS = 2_000;
-    private static final double TIMEOUT_MILLIS = 40_000;
 
     @SuppressWarnings("NullAway.Init")
     private static TestPublisher publisher;
@@ -66,7 +68,6 @@ class WebUiTest {
         fleet = new DemoFleet(publisher, CLUSTERS, Duration.ofSeconds(1));
         fleetThread = Thread.ofVirtual().start(fleet);
         browser = new HeadlessBrowser();
-        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     }
 
     @AfterAll
@@ -80,7 +81,6 @@ class WebUiTest {
     @BeforeEach
     void openPage() {
         page = browser.open(new Browser.NewPageOptions().setViewportSize(1280, 720));
-        page.setDefaultTimeout(TIMEOUT_MILLIS);
     }
 
     @AfterEach
@@ -223,10 +223,28 @@ class WebUiTest {
         }
     }
 
-    /// `-Dpgbaton.docs.write=true` retakes the screenshots in docs/images.
+    /// An empty list must not suggest that all is healthy while findings are not evaluated.
     @Test
-    void takesScreenshotsForDocs() {
-        assumeTrue(Boolean.getBoolean("pgbaton.docs.write"));
-        new DocScreenshots(browser, baseUri).takeAll();
+    void warnsThatFindingsAreNotEvaluatedWithoutHistoryDatabase() {
+        String findings = baseUri.resolve("/api/v1/findings").toString();
+        await().pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(page.request().get(findings).headers().get("warning"))
+                                .contains("findings have not been evaluated since"));
+    }
+
+    /// `-Dpgbaton.docs.write=true` replaces the screenshots in docs/images.
+    @Test
+    void takesEveryScreenshotOfTheManual() throws IOException {
+        Map<String, byte[]> taken = new DocScreenshots(browser, baseUri).takeAll();
+        Path images = Path.of("..", "docs", "images");
+        if (DocScreenshots.ARE_WRITTEN) {
+            for (Map.Entry<String, byte[]> image : taken.entrySet()) {
+                Files.write(images.resolve(image.getKey()), image.getValue());
+            }
+        }
+
+        assertThat(images.toFile().list()).containsExactlyInAnyOrderElementsOf(taken.keySet());
     }
 }

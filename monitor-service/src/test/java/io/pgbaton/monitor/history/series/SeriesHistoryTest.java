@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.RollupFixture;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
@@ -19,11 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.IntStream;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.postgresql.ds.PGSimpleDataSource;
 
 @RealPostgres
 @Tag("integration")
@@ -46,14 +45,8 @@ class SeriesHistoryTest {
 
     @BeforeEach
     void create(PostgresServer server) {
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(server.createDatabase("s" + System.nanoTime()));
-        Flyway flyway = Flyway.configure()
-                .dataSource(source)
-                .locations("db/history")
-                .schemas("repmgr")
-                .load();
-        database = new HistoryDatabase(source, flyway, new SimpleMeterRegistry());
+        HistorySchema.drop(server);
+        database = HistorySchema.open(server);
         history = new History(database, new Partitions(), new SimpleMeterRegistry());
     }
 
