@@ -26,8 +26,6 @@ public record AgentConfTemplate(FleetPlan plan, FleetDirectory folder) {
                 # the port is given here and not in postgresql.conf, which a standby's clone shares with its primary
                 pg_ctl_options = '-o "-p %d" -l "%s"'
                 passfile = '%s'
-                # a spread checkpoint would delay every clone by up to several minutes
-                pg_basebackup_options = '--checkpoint=fast'
                 %s
                 """.formatted(
                 node.label(),
