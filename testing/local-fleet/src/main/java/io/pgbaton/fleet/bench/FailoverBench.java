@@ -33,14 +33,6 @@ import picocli.CommandLine.Option;
                     + " until 8 s after the failover instead of for 60 s, and the agent is frozen for 8 s instead of 30 s"
                     + " or down for 8 s instead of 20 s.",
             "",
-            "--both runs a postmaster crash and a host loss on a secured and an insecure fleet, and reports the overhead"
-                    + " of certificates, signatures and TLS.",
-            "",
-            "--cold starts a new fleet for each round and fault (postmaster crash, switchover, host loss), with a client"
-                    + " that writes every 10 ms. It compares the first fault after startup with the fifth, and with the"
-                    + " time that PostgreSQL alone needs from pg_promote to the first write. It then kills the primary's"
-                    + " agent 20 times while 8 processes load the host, and counts the failovers. None is expected.",
-            "",
             "The last part, which --loaded selects, runs pgbench with 8 clients on 1 GB of data. It compares a switchover,"
                     + " a postmaster crash and a host loss with a script that runs pg_ctl stop and pg_promote()."
         },
@@ -61,23 +53,12 @@ final class FailoverBench implements Runnable {
     @Option(names = "--short", description = "shorten idle waits from minutes to seconds")
     private boolean shortened;
 
-    @Option(names = "--cold", description = "compare the first fault after startup with the fifth")
-    private boolean cold;
-
-    @Option(
-            names = "--settle",
-            paramLabel = "SECONDS",
-            description =
-                    "with --cold: how long the fleet is healthy before the first fault (default: ${DEFAULT-VALUE})")
-    private int settle = 8;
-
-    @Option(names = "--only", paramLabel = "FAULT", description = "with --cold: ${COMPLETION-CANDIDATES}")
-    private List<ColdFault> only = List.of(ColdFault.values());
+    
 
     @Option(
             names = "--logs",
             paramLabel = "DIR",
-            description = "with --cold or --loaded: save all log files in this directory")
+            description = "save the log files of the rounds under pgbench in this directory")
     private @Nullable Path logs;
 
     @Option(names = "--loaded", description = "measure only the faults under pgbench")
@@ -95,53 +76,21 @@ final class FailoverBench implements Runnable {
         if (loadedRounds < fewestRounds) {
             throw new FleetException("--loaded-rounds must be at least " + fewestRounds + ", not " + loadedRounds);
         }
-        if (loaded && (cold || kinds.comparesBoth())) {
-            throw new FleetException("--loaded cannot be combined with --cold or --both");
-        }
         if (loaded) {
             showWithLoaded(List.of());
             return;
         }
-        if (cold) {
-            onFreshHosts();
-            return;
-        }
+        
         HostRequirements.missing().ifPresentOrElse(this::onTheSandbox, this::onHosts);
     }
 
     private void onTheSandbox(String missing) {
         BenchSetup.stderr().println("Measuring only on the sandbox: " + missing);
-        if (kinds.comparesBoth()) {
-            List<Measurement> without = bench.with(false, this::measure);
-            List<Measurement> with = bench.with(true, this::measure);
-            show(IntStream.range(0, with.size())
-                    .filter(each -> with.get(each).what().contains("median"))
-                    .mapToObj(each -> new SecurityCost(
-                            with.get(each).what(),
-                            Math.round(without.get(each).value()),
-                            Math.round(with.get(each).value()),
-                            ""))
-                    .toList());
-            return;
-        }
-        bench.measure(this::measure);
-    }
+bench.measure(this::measure);
+}
 
-    private void show(List<SecurityCost> costs) {
-        bench.print(costs, SecurityCost.table(costs));
-    }
-
-    private void onHosts() {
-        if (kinds.comparesBoth()) {
-            List<FailoverFault> faults = FailoverFault.forSecurityComparison();
-            List<FailoverRow> without = new FailoverRounds(rounds, shortened, false).rows(faults);
-            List<FailoverRow> with = new FailoverRounds(rounds, shortened, true).rows(faults);
-            show(List.of(
-                    SecurityCost.of(without.getFirst(), with.getFirst(), "at most 1.1 times"),
-                    SecurityCost.of(without.getLast(), with.getLast(), "at most 50 ms more")));
-            return;
-        }
-        showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured().getFirst()).rows(FailoverFault.all()));
+private void onHosts() {
+showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured()).rows(FailoverFault.all()));
     }
 
     /// Measures the faults under pgbench, and prints them below those of the idle database.
@@ -154,7 +103,7 @@ final class FailoverBench implements Runnable {
         }
         if (loadedRounds > 0) {
             List<FailoverRow> busy = new LoadedRounds(
-                            loadedRounds, kinds.secured().getFirst(), Optional.ofNullable(logs), BenchSetup.stderr())
+                            loadedRounds, kinds.secured(), Optional.ofNullable(logs), BenchSetup.stderr())
                     .rows();
             rows.addAll(busy);
             cells.add(List.of());
@@ -162,30 +111,6 @@ final class FailoverBench implements Runnable {
         }
         bench.print(rows, cells);
         rows.forEach(row -> row.missed().forEach(what -> BenchSetup.stderr().println(row.fault() + ": " + what)));
-    }
-
-    private void onFreshHosts() {
-        if (kinds.comparesBoth()) {
-            List<ColdTableRow> without = onFreshHosts(false);
-            List<ColdTableRow> with = onFreshHosts(true);
-            show(SecurityCost.ofCold(without, with));
-            return;
-        }
-        List<ColdTableRow> rows = onFreshHosts(kinds.secured().getFirst());
-        List<List<String>> cells = new ArrayList<>(List.of(ColdRow.HEADINGS));
-        rows.forEach(row -> cells.add(row.cells()));
-        bench.print(rows, cells);
-        rows.forEach(row -> row.missed().forEach(what -> BenchSetup.stderr().println(row.fault() + ": " + what)));
-    }
-
-    private List<ColdTableRow> onFreshHosts(boolean secured) {
-        return new ColdRounds(
-                        Math.max(1, rounds),
-                        Duration.ofSeconds(settle),
-                        secured,
-                        Optional.ofNullable(logs),
-                        BenchSetup.stderr())
-                .rows(only, BenchSetup.stderr()::println);
     }
 
     private List<Measurement> measure(Fleet fleet) {

@@ -23,10 +23,7 @@ public record FailoverFault(String scenario, String agentSettings, String target
                 new FailoverFault("host-gone", SHORT_LEASE, "at most 2,000 ms"));
     }
 
-    /// Returns the faults that measure the overhead of certificates, signatures and TLS.
-    public static List<FailoverFault> forSecurityComparison() {
-        return all().subList(0, 2);
-    }
+    
 
     private static FailoverFault withDefaults(String scenario, String target) {
         return new FailoverFault(scenario, "", target);

@@ -1,4 +1,5 @@
 package io.pgbaton.fleet.bench;
+import io.pgbaton.fleet.run.Host;
 
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.request.Request;
@@ -65,7 +66,7 @@ final class LoadedSeries implements AutoCloseable {
             if (fault.baseline().isPresent()) {
                 failover.rearm(cluster);
             } else {
-                cluster.nodes().forEach(node -> BarePromotion.killGuardAndAgent(fleet.host(node)));
+                cluster.nodes().forEach(node -> killGuardAndAgent(fleet.host(node)));
             }
             // A replay backlog from the previous fault must not count toward this one.
             database.awaitReplay(primary);
@@ -88,7 +89,13 @@ final class LoadedSeries implements AutoCloseable {
         }
     }
 
-    private LoadedSample measure(LoadedFault fault, NodePlan old, ClientObserver observer) {
+    /// The guard and the agent would fence a server that is writable without a lease.
+private static void killGuardAndAgent(Host host) {
+if (host.isGuardRunning()) { host.kill(FaultTarget.GUARD); }
+if (host.isAgentRunning()) { host.kill(FaultTarget.AGENT); }
+}
+
+private LoadedSample measure(LoadedFault fault, NodePlan old, ClientObserver observer) {
         Instant start = Instant.now();
         long begin = System.nanoTime();
         Map<String, Long> scriptPhases = Map.of();

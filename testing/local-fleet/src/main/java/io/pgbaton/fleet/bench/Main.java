@@ -24,11 +24,11 @@ import picocli.CommandLine.Command;
             ChaosBench.class,
             SoakBench.class,
             AgentBench.class,
-            HistoryLagBench.class,
+            
             CopyBench.class,
             FleetBench.class,
             MonitorBench.class,
-            CloneBench.class,
+            
             SignBench.class,
             NotifyBench.class
         })

@@ -32,8 +32,7 @@ import picocli.CommandLine.Option;
             "--faults makes each switchover step fail in turn, on simulated hosts as in ./bench chaos, and reports the"
                     + " effect on the client and the CLI output. It requires root.",
             "",
-            "--both measures a secured and an insecure fleet, and reports the difference.",
-            "",
+            
             "--direct does not require PgBouncer. A direct client loses its connection during a switchover and"
                     + " reconnects to the new primary."
         },
@@ -71,17 +70,9 @@ final class SwitchoverBench implements Runnable {
             breakEachStep();
             return;
         }
-        if (kinds.comparesBoth()) {
-            List<SwitchoverRow> without = bench.with(false, this::measure);
-            List<SwitchoverRow> with = bench.with(true, this::measure);
-            List<SecurityCost> costs = IntStream.range(0, with.size())
-                    .mapToObj(each -> SecurityCost.of(without.get(each), with.get(each)))
-                    .toList();
-            bench.print(costs, SecurityCost.table(costs));
-            return;
-        }
+        
         List<SwitchoverRow> rows =
-                kinds.isSpecified() ? bench.with(kinds.secured().getFirst(), this::measure) : bench.with(this::measure);
+                kinds.isSpecified() ? bench.with(kinds.secured(), this::measure) : bench.with(this::measure);
         List<List<String>> cells = new ArrayList<>(List.of(SwitchoverRow.HEADINGS));
         rows.forEach(row -> cells.add(row.cells()));
         bench.print(rows, cells);

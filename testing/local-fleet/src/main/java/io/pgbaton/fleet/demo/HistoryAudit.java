@@ -56,22 +56,6 @@ public final class HistoryAudit {
         }
     }
 
-    /// Returns the age of the newest replication sample.
-    public double newestSampleAgeSeconds() {
-        String sql = "SELECT coalesce(extract(epoch FROM now() - max(last_monitor_time)), -1)"
-                + " FROM repmgr.monitoring_history WHERE cluster = ?";
-        try (Connection connection = connect();
-                PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, cluster);
-            try (ResultSet row = query.executeQuery()) {
-                row.next();
-                return row.getDouble(1);
-            }
-        } catch (SQLException e) {
-            throw unreadable(e);
-        }
-    }
-
     public Set<String> inDatabase() {
         Set<String> ids = new HashSet<>();
         try (Connection connection = connect();
