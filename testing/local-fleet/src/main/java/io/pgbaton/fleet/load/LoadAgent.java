@@ -1,4 +1,9 @@
 package io.pgbaton.fleet.load;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.Phase;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import io.pgbaton.contracts.vitals.ServerVitals;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
@@ -31,14 +36,25 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A simulated agent and its server. It sends the signed records of a real agent. Guarded by its
-/// [LoadCluster].
-final class LoadAgent {
+/// A simulated agent and its server. It sends the records of a real agent. Not thread-safe.
+public final class LoadAgent {
 
-    static final SystemId SYSTEM = new SystemId("7301234567890123456");
-    static final Term FIRST_TERM = new Term(1);
+    static final NodeId FIRST_PRIMARY = new NodeId(1);
 
-    private static final Readiness READINESS = SimulatedCluster.readiness();
+private static final SystemId SYSTEM = new SystemId("7301234567890123456");
+    private static final Term FIRST_TERM = new Term(1);
+
+    private static final Map<String, String> SETTINGS = Map.of(
+            "max_connections", "100",
+            "max_wal_senders", "10",
+            "max_replication_slots", "10",
+            "wal_level", "replica",
+            "wal_log_hints", "on",
+            "full_page_writes", "on",
+            "data_checksums", "on");
+private static final ServerVitals VITALS = new ServerVitals(List.of(new ServerVitals.Volume("data", 1L << 38, 1L << 40)), List.of(), null, new ServerVitals.Ages(10_000_000, 0), SETTINGS);
+private static final Readiness READINESS = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, 1L << 38), null, VITALS);
+private static final long FIRST_VIEW = 2;
     private static final List<String> ATTACHED = List.of("n2:streaming", "n3:streaming");
 
     private final ClusterId cluster;
@@ -49,8 +65,8 @@ final class LoadAgent {
     /// The serialized description up to its last value, the time.
     private final String descriptionStart;
 
-    private final RecordSigner signer;
-    private final LoadProducer kafka;
+    private final Duration interval;
+private final BiConsumer<Topic, byte[]> outbox;
     private ServerState state = ServerState.RUNNING;
     private Role role;
     private @Nullable NodeId upstream;
@@ -59,20 +75,20 @@ final class LoadAgent {
     private Term fenced = Term.NONE;
     private Timeline timeline = new Timeline(1);
     private Lsn end = new Lsn(0);
-    private long view;
+    private long view = FIRST_VIEW;
     private long sequence;
     private @Nullable HeartbeatTemplate template;
     private boolean skips;
 
-    /// `upstream` is null for the primary.
-    LoadAgent(ClusterId cluster, NodeId node, @Nullable NodeId upstream, RecordSigner signer, LoadProducer kafka) {
+    /// Node 1 starts as the primary. `interval` is the heartbeat interval, and `outbox` publishes a serialized record.
+public LoadAgent(ClusterId cluster, NodeId node, Duration interval, BiConsumer<Topic, byte[]> outbox) {
         String installation = UUID.randomUUID().toString();
         String host = "n" + node + "." + cluster + ".invalid";
         this.cluster = cluster;
         this.node = node;
-        this.upstream = upstream;
-        this.signer = signer;
-        this.kafka = kafka;
+        this.upstream = node.equals(FIRST_PRIMARY) ? null : FIRST_PRIMARY;
+this.interval = interval;
+this.outbox = outbox;
         this.role = upstream == null ? Role.PRIMARY : Role.STANDBY;
         this.boot = new Boot(installation, 1, "8d1f2a3b").written();
         this.profile = new NodeProfile(
@@ -91,16 +107,19 @@ final class LoadAgent {
         return node;
     }
 
-    ClusterView.Member member() {
-        return new ClusterView.Member(node, profile, true, upstream);
-    }
+    /// Returns the view of the healthy cluster that new `agents` form.
+public static ClusterView firstView(List<LoadAgent> agents) {
+return new ClusterView(agents.getFirst().cluster, FIRST_VIEW, new ClusterView.Reign(FIRST_TERM, FIRST_PRIMARY, SYSTEM, new Timeline(1)), new Phase.Steady(),
+agents.stream().map(agent -> new ClusterView.Member(agent.node, agent.profile, true, agent.upstream)).toList(),
+ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
+}
 
     boolean isWritable() {
         return state == ServerState.RUNNING && role == Role.PRIMARY;
     }
 
     /// Moves the end of the WAL, unless the server is down or detached.
-    void advanceTo(long position) {
+    public void advanceTo(long position) {
         if (isWritable() || upstream != null) {
             end = new Lsn(position);
         }
@@ -113,21 +132,21 @@ final class LoadAgent {
 
     /// Called once per heartbeat interval. A standby whose primary is healthy skips every second heartbeat (rule
     /// L10).
-    void tick(long number, boolean primaryHealthy) {
+    public void tick(long number, boolean primaryHealthy) {
         boolean maySkip = primaryHealthy && upstream != null;
         if (maySkip != skips) {
             skips = maySkip;
             heartbeat();
         } else if (template == null || !skips || (number + node.value()) % 2 == 0) {
             template = template == null ? new HeartbeatTemplate(compose(), end) : template;
-            kafka.report(signer, cluster, template.with(++sequence, end));
+            outbox.accept(Topic.HEARTBEATS, template.with(++sequence, end));
         }
     }
 
     private void heartbeat() {
         template = null;
         sequence++;
-        kafka.report(signer, compose());
+        send(Topic.HEARTBEATS, compose());
     }
 
     private Heartbeat compose() {
@@ -142,13 +161,13 @@ final class LoadAgent {
                 cluster,
                 node,
                 new Heartbeat.Beat(
-                        boot, sequence, LoadCluster.HEARTBEAT.toMillis() * (skips && upstream != null ? 2 : 1)),
+                        boot, sequence, interval.toMillis() * (skips && upstream != null ? 2 : 1)),
                 new Heartbeat.Standing(term, promised, fenced, view),
                 new Heartbeat.Server(state, running ? role : null, SYSTEM, wal, running ? replication : null));
     }
 
-    void describe() {
-        kafka.report(signer, cluster, (descriptionStart + Instant.now() + "\"}").getBytes(StandardCharsets.UTF_8));
+    public void describe() {
+        outbox.accept(Topic.HEARTBEATS, (descriptionStart + Instant.now() + "\"}").getBytes(StandardCharsets.UTF_8));
     }
 
     /// The server crashes, and the agent releases the lease (rule L4).
@@ -171,7 +190,7 @@ final class LoadAgent {
     /// Responds to an election while the primary's grant is valid (rule F3).
     void reportAlive(Term next) {
         if (!isWritable()) {
-            kafka.report(signer, FreezeAnswer.alive(cluster, node, next, 0));
+            send(Topic.HEARTBEATS, FreezeAnswer.alive(cluster, node, next, 0));
         }
     }
 
@@ -180,8 +199,7 @@ final class LoadAgent {
         upstream = null;
         template = null;
         if (state == ServerState.RUNNING) {
-            kafka.report(
-                    signer, FreezeAnswer.promised(cluster, node, next, new FreezeAnswer.Position(timeline, end, end)));
+            send(Topic.HEARTBEATS, FreezeAnswer.promised(cluster, node, next, new FreezeAnswer.Position(timeline, end, end)));
         } else {
             heartbeat();
         }
@@ -189,10 +207,7 @@ final class LoadAgent {
 
     void claim(Term claimed) {
         PrimaryPosition position = isWritable() ? new PrimaryPosition(term, timeline, end) : null;
-        kafka.sendLater(
-                signer,
-                Topic.DECISIONS,
-                cluster,
+        send(Topic.DECISIONS,
                 new Decision.Claim(
                         cluster, view, claimed, node, UUID.randomUUID().toString(), position));
     }
@@ -221,11 +236,10 @@ final class LoadAgent {
         heartbeat();
     }
 
-    private void emit(EventKind kind) {
-        kafka.sendLater(
-                signer,
-                Topic.EVENTS,
-                cluster,
+    private void send(Topic topic, Object value) { outbox.accept(topic, JsonCodec.write(value)); }
+
+public void emit(EventKind kind) {
+        send(Topic.EVENTS,
                 new ClusterEvent(
                         UUID.randomUUID().toString(),
                         Instant.now(),

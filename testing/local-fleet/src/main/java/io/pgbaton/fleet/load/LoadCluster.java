@@ -1,4 +1,5 @@
 package io.pgbaton.fleet.load;
+import io.pgbaton.contracts.json.JsonCodec;
 
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
@@ -30,7 +31,7 @@ final class LoadCluster {
     private static final int BEATS_PER_DESCRIPTION = 20;
     private static final long WAL_PER_BEAT = 8192;
     private static final long BEATS_PER_POSITION_CLAIM = PrimaryPosition.PRECISION_BYTES / WAL_PER_BEAT;
-    private static final NodeId FIRST_PRIMARY = new NodeId(1);
+    
 
     private final LoadProducer kafka;
     private final NodeId inFailingZone;
@@ -56,17 +57,10 @@ final class LoadCluster {
         this.best = new NodeId(inFailingZone.value() == NODES ? 2 : NODES);
         for (int each = 1; each <= NODES; each++) {
             NodeId node = new NodeId(each);
-            agents.add(new LoadAgent(
-                    id, node, node.equals(FIRST_PRIMARY) ? null : FIRST_PRIMARY, signers.agent(id, node), kafka));
-        }
-        this.view = new ClusterView(
-                id,
-                2,
-                new ClusterView.Reign(LoadAgent.FIRST_TERM, FIRST_PRIMARY, LoadAgent.SYSTEM, new Timeline(1)),
-                new Phase.Steady(),
-                agents.stream().map(LoadAgent::member).toList(),
-                ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
-        agents.forEach(agent -> agent.adopt(view.version()));
+            RecordSigner signer = signers.agent(id, node);
+agents.add(new LoadAgent(id, node, HEARTBEAT, (topic, value) -> kafka.publish(signer, topic, id, value)));
+}
+this.view = LoadAgent.firstView(agents);
     }
 
     synchronized ClusterId id() {
@@ -75,12 +69,12 @@ final class LoadCluster {
 
     /// Writes the current view, as a failover service does once a day (rule O5).
     synchronized void writeView(RecordSigner service) {
-        kafka.sendLater(
+        kafka.publish(
                 service,
                 Topic.DECISIONS,
                 id(),
-                new Decision.ViewChanged(view, view.version() - 1, Reason.VIEW_REPEATED, "Simulated cluster"));
-        kafka.sendLater(service, Topic.VIEWS, id(), view);
+                JsonCodec.write(new Decision.ViewChanged(view, view.version() - 1, Reason.VIEW_REPEATED, "Simulated cluster")));
+        kafka.publish(service, Topic.VIEWS, id(), JsonCodec.write(view));
     }
 
     /// Called once per heartbeat interval.
@@ -159,7 +153,7 @@ final class LoadCluster {
     }
 
     private void promote(Decision.Promote promote) {
-        wrongPromotion |= !promote.node().equals(failedAt == null ? FIRST_PRIMARY : best);
+        wrongPromotion |= !promote.node().equals(failedAt == null ? LoadAgent.FIRST_PRIMARY : best);
         if (failedAt != null && decidedAfter == null) {
             decidedAfter = Duration.ofNanos(System.nanoTime() - failedAt);
         }
@@ -179,7 +173,7 @@ final class LoadCluster {
     }
 
     boolean hasPrimaryInFailingZone() {
-        return inFailingZone.equals(FIRST_PRIMARY);
+        return inFailingZone.equals(LoadAgent.FIRST_PRIMARY);
     }
 
     synchronized void crashPrimary() {

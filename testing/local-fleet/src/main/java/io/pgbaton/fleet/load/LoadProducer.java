@@ -46,23 +46,13 @@ final class LoadProducer implements AutoCloseable {
         producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    void report(RecordSigner signer, Report report) {
-        report(signer, report.cluster(), JsonCodec.write(report));
-    }
+    void publish(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
+if (topic != Topic.HEARTBEATS) { signing.execute(() -> send(signer, topic, cluster, value)); }
+else if (unacknowledged.get() < MAX_UNACKNOWLEDGED) { send(signer, topic, cluster, value); }
+else { dropped.incrementAndGet(); }
+}
 
-    void report(RecordSigner signer, ClusterId cluster, byte[] report) {
-        if (unacknowledged.get() < MAX_UNACKNOWLEDGED) {
-            send(signer, Topic.HEARTBEATS, cluster, report);
-        } else {
-            dropped.incrementAndGet();
-        }
-    }
-
-    void sendLater(RecordSigner signer, Topic topic, ClusterId cluster, Object value) {
-        signing.execute(() -> send(signer, topic, cluster, JsonCodec.write(value)));
-    }
-
-    private void send(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
+private void send(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
         ProducerRecord<byte[], byte[]> record =
                 new ProducerRecord<>(topic.topicName(), cluster.name().getBytes(StandardCharsets.UTF_8), value);
         record.headers().add(RecordSigner.HEADER, signer.sign(record.topic(), null, record.key(), record.value()));

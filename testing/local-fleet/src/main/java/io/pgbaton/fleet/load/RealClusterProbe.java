@@ -64,9 +64,9 @@ public record RealClusterProbe(Fleet fleet, FailoverApi service) {
                 .filter(node -> !node.equals(primary))
                 .findFirst()
                 .orElseThrow();
-        long before = starts(standby);
+        long before = fleet.host(standby).agentStarts();
         fleet.host(standby).kill(FaultTarget.AGENT);
-        Duration start = LoadWaits.await("the agent to start", () -> starts(standby) > before);
+        Duration start = LoadWaits.await("the agent to start", () -> fleet.host(standby).agentStarts() > before);
         cpuSeconds.accept(
                 ProcessUsage.of(fleet.host(standby).agent().orElseThrow()).cpuSeconds());
         // the guard delays the restart of an agent that ran for less than ten seconds
@@ -74,12 +74,5 @@ public record RealClusterProbe(Fleet fleet, FailoverApi service) {
         return start.toMillis();
     }
 
-    private long starts(NodePlan node) {
-        try (Stream<String> lines = Files.lines(fleet.folder().agentLog(node))) {
-            return lines.filter(line -> line.contains("Caught up with the decision log"))
-                    .count();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the log of " + node.label(), e);
-        }
-    }
+    
 }

@@ -1,4 +1,6 @@
 package io.pgbaton.fleet.run;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -69,7 +71,14 @@ public final class Host {
         }
     }
 
-    public boolean isServerRunning() {
+    /// Returns how many agents have started on this host and read the decision log.
+public long agentStarts() {
+try (Stream<String> log = Files.lines(fleet.folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
+return log.filter(line -> line.contains("Caught up with the decision log")).count();
+} catch (IOException e) { throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e); }
+}
+
+public boolean isServerRunning() {
         return server().postmaster().isPresent();
     }
 

@@ -1,4 +1,7 @@
 package io.pgbaton.fleet.simulated;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.fleet.load.LoadAgent;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
@@ -24,23 +27,26 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /// Usage as a standalone process: `SimulatedFleet BOOTSTRAP-SERVERS CLUSTERS`. It runs until it is killed.
 public final class SimulatedFleet implements AutoCloseable {
 
-    private static final int SLICES = 50;
+    private static final int NODES = 3;
+private static final long WAL_PER_SECOND = 0x1_0000;
+private static final int SLICES = 50;
     private static final int DESCRIBE_SECONDS = 10;
     private static final int CLUSTERS_PER_EVENT = 1_000;
     private static final Duration SLICE = Duration.ofSeconds(1).dividedBy(SLICES);
 
     private final KafkaProducer<byte[], byte[]> producer;
-    private final List<SimulatedCluster> clusters;
+    private final List<List<LoadAgent>> clusters;
     private final AtomicLong standbyHeartbeats = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final Thread publisher =
             Thread.ofPlatform().name("simulated-fleet").daemon().unstarted(this::publish);
-    private final Clock clock = Clock.systemUTC();
+    
+
     private volatile boolean closed;
 
     public SimulatedFleet(String bootstrapServers, int clusters) {
         this.clusters = IntStream.range(0, clusters)
-                .mapToObj(SimulatedCluster::numbered)
+                .mapToObj(this::agentsOf)
                 .toList();
         this.producer = new KafkaProducer<>(
                 Map.of(
@@ -67,8 +73,8 @@ public final class SimulatedFleet implements AutoCloseable {
         publisher.start();
     }
 
-    /// Returns the number of standby heartbeats that Kafka acknowledged. Each yields one history row. The count is
-    /// exact after `close`.
+    /// Returns the number of standby heartbeats sent. Each yields one history row. Kafka has stored all of them
+/// after `close`, unless a send has [failed][#failed].
     public long standbyHeartbeats() {
         return standbyHeartbeats.get();
     }
@@ -90,7 +96,7 @@ public final class SimulatedFleet implements AutoCloseable {
     }
 
     private void publish() {
-        clusters.forEach(cluster -> send(Topic.VIEWS, cluster.id(), cluster.view(), 0));
+        clusters.stream().map(LoadAgent::firstView).forEach(view -> send(Topic.VIEWS, view.cluster(), JsonCodec.write(view)));
         long begin = System.nanoTime();
         for (long slice = 0; !closed; slice++) {
             long early = begin + slice * SLICE.toNanos() - System.nanoTime();
@@ -104,26 +110,27 @@ public final class SimulatedFleet implements AutoCloseable {
         }
     }
 
-    private void publish(SimulatedCluster cluster, int number, long second) {
-        boolean sendDescription = (number / SLICES + second) % DESCRIBE_SECONDS == 0;
-        for (int node = 1; node <= SimulatedCluster.NODES; node++) {
-            if (sendDescription) {
-                send(Topic.HEARTBEATS, cluster.id(), cluster.description(node, clock.instant()), 0);
-            }
-            send(Topic.HEARTBEATS, cluster.id(), cluster.heartbeat(node, second + 1), node == 1 ? 0 : 1);
-        }
-        if ((number + second) % CLUSTERS_PER_EVENT == 0) {
-            send(Topic.EVENTS, cluster.id(), cluster.event(clock.instant()), 0);
-        }
-    }
+    private List<LoadAgent> agentsOf(int number) {
+ClusterId id = new ClusterId("cluster-%05d".formatted(number));
+return IntStream.rangeClosed(1, NODES).mapToObj(node -> new LoadAgent(id, new NodeId(node), Duration.ofSeconds(1), (topic, value) -> send(topic, id, value))).toList();
+}
 
-    private void send(Topic topic, ClusterId cluster, Object record, int standbys) {
+private void publish(List<LoadAgent> agents, int number, long second) {
+for (LoadAgent agent : agents) {
+if ((number / SLICES + second) % DESCRIBE_SECONDS == 0) { agent.describe(); }
+agent.advanceTo(0x1000_0000L + second * WAL_PER_SECOND);
+agent.tick(second, false);
+}
+standbyHeartbeats.addAndGet(NODES - 1);
+if ((number + second) % CLUSTERS_PER_EVENT == 0) { agents.get(1).emit(EventKind.SERVER_UP); }
+}
+
+private void send(Topic topic, ClusterId cluster, byte[] value) {
+
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
         Future<?> _ =
-                producer.send(new ProducerRecord<>(topic.topicName(), key, JsonCodec.write(record)), (_, failure) -> {
-                    if (failure == null) {
-                        standbyHeartbeats.addAndGet(standbys);
-                    } else {
+                producer.send(new ProducerRecord<>(topic.topicName(), key, value), (_, failure) -> {
+                    if (failure != null) {
                         failed.incrementAndGet();
                     }
                 });

@@ -239,24 +239,17 @@ final class KafkaFaultScenarios {
     private static void restartStandbysAgents(Testbed testbed) {
         Map<NodePlan, Long> before = new HashMap<>();
         testbed.standbys().forEach(node -> {
-            before.put(node, timesCaughtUp(testbed, node));
+            before.put(node, testbed.host(node).agentStarts());
             testbed.host(node).kill(FaultTarget.AGENT);
             testbed.host(node).start();
         });
         before.forEach((node, times) -> testbed.await(
                 "the agent of " + node.label() + " to read the decision log",
-                () -> timesCaughtUp(testbed, node) > times));
+                () -> testbed.host(node).agentStarts() > times));
         testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
     }
 
-    private static long timesCaughtUp(Testbed testbed, NodePlan node) {
-        try (Stream<String> log = Files.lines(testbed.fleet().folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
-            return log.filter(line -> line.contains("Caught up with the decision log"))
-                    .count();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e);
-        }
-    }
+    
 
     /// An agent that starts with an empty decision log must request the view before it can take over (rule O5).
     private static void loseDecisionLog(Testbed testbed) {
