@@ -72,7 +72,7 @@ class NetworkTest {
         try (ServerSocket _ = listenOn(right)) {
             network.partitions().between(left, List.of(right));
             network.partitions().between(left, List.of(right));
-            assertThat(connects(left, right)).isFalse();
+            assertThat(isBlocked(left, right)).isTrue();
             assertThat(connects(third, right)).isTrue();
 
             network.partitions().heal();
@@ -86,8 +86,8 @@ class NetworkTest {
         try (ServerSocket _ = listenOn(right)) {
             network.partitions().isolate(right);
 
-            assertThat(connects(left, right)).isFalse();
-            assertThat(connects(third, right)).isFalse();
+            assertThat(isBlocked(left, right)).isTrue();
+            assertThat(isBlocked(third, right)).isTrue();
             assertThat(connects(right, right)).isTrue();
         }
     }
@@ -119,7 +119,7 @@ class NetworkTest {
     void totalPacketLossBlocksConnectionsUntilReset() throws IOException {
         try (ServerSocket _ = listenOn(right)) {
             network.partitions().setPacketLoss(100);
-            assertThat(connects(left, right)).isFalse();
+            assertThat(isBlocked(left, right)).isTrue();
             network.partitions().setPacketLoss(0);
             assertThat(connects(left, right)).isTrue();
         }
@@ -157,7 +157,7 @@ class NetworkTest {
         assertThat(elsewhere.isAlive()).isTrue();
         assertThat(left.namespace().processes()).isEmpty();
         try (ServerSocket _ = listenOn(left)) {
-            assertThat(connects(right, left)).as("while the link is down").isFalse();
+            assertThat(isBlocked(right, left)).as("while the link is down").isTrue();
             network.powerOn(left);
             assertThat(Deadline.in(TIMEOUT).await(() -> connects(right, left))).isTrue();
         }
@@ -225,9 +225,17 @@ class NetworkTest {
     }
 
     private static boolean connects(NetworkHost from, NetworkHost to) {
+        return connects(from, to, TIMEOUT);
+    }
+
+    private static boolean isBlocked(NetworkHost from, NetworkHost to) {
+        return !connects(from, to, Duration.ofSeconds(1));
+    }
+
+    private static boolean connects(NetworkHost from, NetworkHost to, Duration timeout) {
         return from.namespace().call(() -> {
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(to.address(), PORT), 1000);
+                socket.connect(new InetSocketAddress(to.address(), PORT), (int) timeout.toMillis());
                 return true;
             } catch (IOException _) {
                 return false;
