@@ -3,14 +3,13 @@ package io.pgbaton.fleet.bench;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.chaos.FleetSpec;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
-import io.pgbaton.fleet.chaos.scenario.MistakeScenarios;
-import io.pgbaton.fleet.chaos.scenario.OutageScenario;
-import io.pgbaton.fleet.chaos.scenario.OutageSuite;
-import io.pgbaton.fleet.chaos.security.SecurityScenario;
-import io.pgbaton.fleet.chaos.security.SecuritySuite;
+import io.pgbaton.fleet.chaos.ScenarioRunner;
+import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,13 +51,13 @@ final class ChaosBench implements Runnable {
             names = "--runs",
             paramLabel = "SCENARIO=N",
             split = ",",
-            description = "run this outage scenario N times, overriding --repeat")
+            description = "run this scenario N times, overriding --repeat")
     private Map<String, Integer> runs = new HashMap<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "seed of an outage scenario's first run; each further run adds 1 (default: ${DEFAULT-VALUE})")
+            description = "seed of a scenario's first run; each further run adds 1 (default: ${DEFAULT-VALUE})")
     private int seed = 1;
 
     @Option(
@@ -97,36 +93,43 @@ final class ChaosBench implements Runnable {
     @Option(names = "--json", description = "print only a JSON array to standard output")
     private boolean json;
 
+    @Option(
+            names = "--stdin",
+            description =
+                    "run a scenario whenever its name is read from standard input, and print one line of JSON for it")
+    private boolean stdin;
+
     @Override
     public void run() {
-        List<SecurityScenario> hostile = attackScenarios();
-        List<OutageScenario> outages = outages();
-        List<Scenario> scenarios = scenarios(hostile, outages);
+        List<Scenario> scenarios = selected();
         ConsoleOutput console = ConsoleOutput.standard();
         if (list) {
-            console.table(Stream.of(
-                            scenarios.stream()
-                                    .map(scenario -> List.of(
-                                            Integer.toString(scenario.number()), scenario.name(), scenario.title())),
-                            outages.stream().map(outage -> List.of("", outage.name(), outage.title())),
-                            hostile.stream().map(scene -> List.of("", scene.name(), scene.title())))
-                    .flatMap(Function.identity())
+            console.table(scenarios.stream()
+                    .map(scenario -> List.of(Integer.toString(scenario.number()), scenario.name(), scenario.title()))
                     .toList());
             return;
         }
-        OutageSuite outageSuite = new OutageSuite(
-                console, options(), Optional.ofNullable(upgradeFrom).map(Path::toAbsolutePath));
-        List<ScenarioResult> outcomes = new ArrayList<>();
-        Consumer<ScenarioResult> listener = outcome -> {
-            outcomes.add(outcome);
-            console.stderr().println(ChaosTable.line(outcome));
-        };
-        if (!scenarios.isEmpty()) {
-            new ChaosSuite(console, options()).run(scenarios, repeat, listener);
+        FleetSpec spec = FleetSpec.of(!insecure, agent);
+        if (upgradeFrom != null) {
+            spec = spec.upgradingFrom(upgradeFrom.toAbsolutePath());
         }
-        outageSuite.run(outages, this::seeds, listener);
-        new SecuritySuite(console, shortened, agent, Optional.ofNullable(logs).map(Path::toAbsolutePath))
-                .run(hostile, listener);
+        List<ScenarioResult> outcomes = new ArrayList<>();
+        try (ScenarioRunner runner = new ScenarioRunner(scenarios, spec, shortened, Optional.ofNullable(logs))) {
+            if (stdin) {
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                        .lines()
+                        .map(name ->
+                                runner.run(ScenarioCatalog.named(List.of(name)).getFirst(), seed))
+                        .forEach(results ->
+                                console.println(new String(JsonCodec.write(results), StandardCharsets.UTF_8)));
+                return;
+            }
+            for (Scenario scenario : scenarios) {
+                for (int run = 0; run < runs.getOrDefault(scenario.name(), repeat); run++) {
+                    outcomes.addAll(runner.run(scenario, seed + run));
+                }
+            }
+        }
         console.println(json ? new String(JsonCodec.write(outcomes), StandardCharsets.UTF_8) : "");
         if (!json) {
             console.table(ChaosTable.rows(outcomes));
@@ -136,48 +139,29 @@ final class ChaosBench implements Runnable {
         }
     }
 
-    /// These scenarios test security features, so an insecure fleet skips them by default.
-    private List<SecurityScenario> attackScenarios() {
-        return SecuritySuite.scenarios().stream()
-                .filter(scene -> only.isEmpty() ? !badDay && !outagesOnly && !insecure : only.contains(scene.name()))
-                .toList();
-    }
-
-    private List<OutageScenario> outages() {
-        List<OutageScenario> selected = OutageSuite.scenarios().stream()
-                .filter(outage -> only.isEmpty() ? !badDay : only.contains(outage.name()))
-                .toList();
+    private List<Scenario> selected() {
+        List<Scenario> selected = only.isEmpty()
+                ? Stream.of(ScenarioCatalog.values())
+                        .filter(this::includes)
+                        .flatMap(topic -> topic.scenarios().stream())
+                        .toList()
+                : ScenarioCatalog.named(only);
         for (String name : runs.keySet()) {
-            if (selected.stream().noneMatch(outage -> outage.name().equals(name))) {
-                throw new FleetException("--runs names " + name
-                        + ", which is not a selected outage scenario. See ./bench chaos --outages --list.");
+            if (selected.stream().noneMatch(scenario -> scenario.name().equals(name))) {
+                throw new FleetException(
+                        "--runs names " + name + ", which is not a selected scenario. See ./bench chaos --list.");
             }
         }
         return selected;
     }
 
-    private List<Integer> seeds(OutageScenario outage) {
-        return IntStream.range(seed, seed + runs.getOrDefault(outage.name(), repeat))
-                .boxed()
-                .toList();
-    }
-
-    private List<Scenario> scenarios(List<SecurityScenario> hostile, List<OutageScenario> outages) {
-        if (only.isEmpty() && badDay) {
-            return MistakeScenarios.scenarios();
+    private boolean includes(ScenarioCatalog topic) {
+        if (badDay) {
+            return topic == ScenarioCatalog.MISTAKES;
         }
-        if (only.isEmpty()) {
-            return outagesOnly ? List.of() : ChaosSuite.scenarios();
+        if (outagesOnly) {
+            return topic == ScenarioCatalog.OUTAGES || topic == ScenarioCatalog.UPGRADES;
         }
-        List<String> names = new ArrayList<>(only);
-        hostile.forEach(scene -> names.remove(scene.name()));
-        outages.forEach(outage -> names.remove(outage.name()));
-        return names.isEmpty() ? List.of() : ChaosSuite.named(names);
-    }
-
-    private ChaosSuite.Options options() {
-        String lines = String.join("", agent.stream().map(line -> line + "\n").toList());
-        return new ChaosSuite.Options(
-                shortened, lines, Optional.ofNullable(logs).map(Path::toAbsolutePath), !insecure);
+        return !insecure || topic != ScenarioCatalog.SECURITY;
     }
 }

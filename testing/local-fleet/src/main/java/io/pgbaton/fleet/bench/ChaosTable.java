@@ -8,33 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/// Formats scenario results as progress lines and as a table.
+/// Formats scenario results as a table.
 public final class ChaosTable {
 
     private ChaosTable() {}
-
-    /// Formats one result as a progress line.
-    public static String line(ScenarioResult outcome) {
-        if (!outcome.skipped().isEmpty()) {
-            return outcome.scene() + " is skipped: " + outcome.skipped();
-        }
-        ClientImpact impacts = outcome.figures();
-        String verdict = Stream.concat(outcome.broken().stream(), outcome.late().stream())
-                .reduce((one, other) -> one + "; " + other)
-                .orElse("passed");
-        return String.format(
-                Locale.ROOT,
-                "%-32s gap %6d ms, %d handovers, %d lost, %d conflicts: %s%s",
-                outcome.scene(),
-                impacts.gapMillis(),
-                impacts.handovers(),
-                impacts.lost(),
-                impacts.conflicts(),
-                verdict,
-                outcome.notes().isEmpty() ? "" : " (" + String.join("; ", outcome.notes()) + ")");
-    }
 
     /// Returns one row per scenario, with the median write gap and the total of safety violations.
     public static List<List<String>> rows(List<ScenarioResult> outcomes) {

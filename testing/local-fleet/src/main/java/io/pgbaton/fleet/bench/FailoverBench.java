@@ -1,22 +1,24 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.chaos.FleetSpec;
+import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.ScenarioResult;
+import io.pgbaton.fleet.chaos.ScenarioRunner;
+import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.demo.DemoFailures;
 import io.pgbaton.fleet.demo.FailureReport;
 import io.pgbaton.fleet.hosts.HostRequirements;
-import io.pgbaton.fleet.plan.ClusterPlan;
-import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,8 +41,6 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 final class FailoverBench implements Runnable {
 
-    private static final Duration FIRST_WRITES_TIMEOUT = Duration.ofSeconds(30);
-
     @Mixin
     private BenchSetup bench = new BenchSetup();
 
@@ -52,8 +52,6 @@ final class FailoverBench implements Runnable {
 
     @Option(names = "--short", description = "shorten idle waits from minutes to seconds")
     private boolean shortened;
-
-    
 
     @Option(
             names = "--logs",
@@ -80,17 +78,39 @@ final class FailoverBench implements Runnable {
             showWithLoaded(List.of());
             return;
         }
-        
+
         HostRequirements.missing().ifPresentOrElse(this::onTheSandbox, this::onHosts);
     }
 
     private void onTheSandbox(String missing) {
         BenchSetup.stderr().println("Measuring only on the sandbox: " + missing);
-bench.measure(this::measure);
-}
+        bench.measure(this::measure);
+    }
 
-private void onHosts() {
-showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured()).rows(FailoverFault.all()));
+    /// Faults with the same agent settings share a runner.
+    private void onHosts() {
+        Map<String, List<FailoverFault>> bySettings = FailoverFault.all().stream()
+                .collect(Collectors.groupingBy(FailoverFault::agentSettings, LinkedHashMap::new, Collectors.toList()));
+        List<FailoverRow> rows = new ArrayList<>();
+        bySettings.forEach((settings, faults) -> {
+            List<Scenario> scenarios = ScenarioCatalog.named(
+                    faults.stream().map(FailoverFault::scenario).toList());
+            FleetSpec spec = FleetSpec.of(kinds.secured(), settings.lines().toList());
+            try (ScenarioRunner runner = new ScenarioRunner(scenarios, spec, shortened, Optional.empty())) {
+                for (FailoverFault fault : faults) {
+                    Scenario scenario =
+                            ScenarioCatalog.named(List.of(fault.scenario())).getFirst();
+                    List<ScenarioResult> results = new ArrayList<>();
+                    for (int round = 1; round <= rounds; round++) {
+                        results.addAll(runner.run(scenario, round));
+                    }
+                    if (!results.isEmpty()) {
+                        rows.add(FailoverRow.of(fault, results));
+                    }
+                }
+            }
+        });
+        showWithLoaded(rows);
     }
 
     /// Measures the faults under pgbench, and prints them below those of the idle database.
@@ -114,15 +134,11 @@ showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured()).rows(Failo
     }
 
     private List<Measurement> measure(Fleet fleet) {
-        ClusterPlan cluster = fleet.plan().clusters().getFirst();
+
         List<Long> crash = new ArrayList<>();
         List<Long> host = new ArrayList<>();
         List<Long> rejoin = new ArrayList<>();
-        try (WriteClient writer = WriteClient.start(cluster, fleet.servers())) {
-            if (!Deadline.in(FIRST_WRITES_TIMEOUT).await(() -> writer.acknowledged() > 100)) {
-                throw new FleetException("The client cannot write");
-            }
-            DemoFailures failures = new DemoFailures(fleet, cluster, writer, Clock.systemUTC());
+        ScenarioResult result = DemoFailures.runOn(fleet, failures -> {
             for (int round = 0; round < rounds; round++) {
                 crash.add(logGap(failures.crashedServer()).gapMillis());
             }
@@ -130,6 +146,9 @@ showWithLoaded(new FailoverRounds(rounds, shortened, kinds.secured()).rows(Failo
                 host.add(logGap(failures.lostHost()).gapMillis());
                 rejoin.add(logGap(failures.rejoin(failures.deadNode())).wholeMillis());
             }
+        });
+        if (!result.broken().isEmpty()) {
+            throw new FleetException(String.join("; ", result.broken()));
         }
         List<Measurement> measurements =
                 new ArrayList<>(measurements("postmaster killed: write gap", crash, "median under 1000 ms"));

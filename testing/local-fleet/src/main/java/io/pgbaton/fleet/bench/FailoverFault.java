@@ -23,8 +23,6 @@ public record FailoverFault(String scenario, String agentSettings, String target
                 new FailoverFault("host-gone", SHORT_LEASE, "at most 2,000 ms"));
     }
 
-    
-
     private static FailoverFault withDefaults(String scenario, String target) {
         return new FailoverFault(scenario, "", target);
     }

@@ -53,7 +53,8 @@ public record FailoverRow(
                 Median.of(impacts.stream().map(ClientImpact::backMillis).toList()),
                 Median.of(impacts.stream().map(ClientImpact::writesPerSecond).toList()),
                 fault.target(),
-                Math.toIntExact(results.stream().filter(FailoverRow::missed).count()),
+                Math.toIntExact(
+                        results.stream().filter(ScenarioResult::missedAnything).count()),
                 results.stream()
                         .flatMap(outcome -> Stream.concat(outcome.broken().stream(), outcome.late().stream()))
                         .toList(),
@@ -75,10 +76,6 @@ public record FailoverRow(
 
     String verdict() {
         return missedRounds == 0 ? "passed" : "missed in " + missedRounds + " of " + rounds;
-    }
-
-    private static boolean missed(ScenarioResult outcome) {
-        return !outcome.broken().isEmpty() || !outcome.late().isEmpty();
     }
 
     static String millis(long millis) {

@@ -3,10 +3,11 @@ package io.pgbaton.fleet.bench;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.chaos.ClientImpact;
 import io.pgbaton.fleet.chaos.Expectation;
-import io.pgbaton.fleet.chaos.FleetTuning;
+import io.pgbaton.fleet.chaos.FleetLayout;
+import io.pgbaton.fleet.chaos.FleetSpec;
 import io.pgbaton.fleet.chaos.HostFleet;
-import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.client.Median;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,32 +36,24 @@ record LoadedRounds(int rounds, boolean secured, Optional<Path> logs, ConsoleOut
             "Target",
             "");
 
-    /// `pgbench_history` stores local times.
-    private static final FleetTuning TUNING = new FleetTuning(
-            Optional.empty(),
-            List.of("shared_buffers = '1GB'", "max_wal_size = '1GB'", "wal_keep_size = '1GB'", "timezone = 'UTC'"),
-            List.of());
-
     List<FailoverRow> rows() {
         Map<LoadedFault, List<LoadedSample>> samples = new EnumMap<>(LoadedFault.class);
-        HostFleet.Shape shape = new HostFleet.Shape(1, 1, Set.of(), "", secured);
+        // pgbench_history stores local times.
+        FleetSpec spec = FleetSpec.of(secured, List.of())
+                .withPostgres(
+                        PostgresBinaries.find(),
+                        "shared_buffers = '1GB'",
+                        "max_wal_size = '1GB'",
+                        "wal_keep_size = '1GB'",
+                        "timezone = 'UTC'");
         for (int round = 1; round <= rounds; round++) {
             String name = "loaded-" + round;
-            HostFleet.withHosts((network, root) -> {
-                try (HostFleet hosts = HostFleet.on(network, root.resolve("fleet"), shape, TUNING, console)) {
-                    try (LoadedSeries series = new LoadedSeries(hosts)) {
-                        new PgbenchDatabase(hosts.fleet()).fill(PgbenchDatabase.DEFAULT_MEGABYTES, console);
-                        series.run((fault, sample) -> {
-                            console.println(fault.label() + ": " + sample.summary());
-                            samples.computeIfAbsent(fault, _ -> new ArrayList<>())
-                                    .add(sample);
-                        });
-                    } finally {
-                        logs.ifPresent(directory ->
-                                hosts.copyLogs(directory.toAbsolutePath().resolve(name)));
-                    }
-                }
-            });
+            try (HostFleet hosts = HostFleet.start(
+                    FleetLayout.STANDARD, Set.of(), spec, logs.map(directory -> directory.resolve(name)), console)) {
+                hosts.asOperator(() -> LoadedSeries.measureOn(hosts, console))
+                        .forEach((fault, sample) -> samples.computeIfAbsent(fault, _ -> new ArrayList<>())
+                                .add(sample));
+            }
         }
         return samples.entrySet().stream()
                 .map(entry -> row(

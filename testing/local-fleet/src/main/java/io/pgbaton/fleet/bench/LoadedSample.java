@@ -13,7 +13,11 @@ public record LoadedSample(
         ClientImpact client, ThroughputDip pgbench, Map<String, Long> phases, List<Explanation.Answer> answers) {
 
     String summary() {
-        return "write gap " + client.gapMillis() + " ms" + phases.entrySet().stream().sorted(Map.Entry.comparingByValue()).map(phase -> ", " + phase.getKey() + " " + phase.getValue()).collect(Collectors.joining())
+        return "write gap " + client.gapMillis() + " ms"
+                + phases.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(phase -> ", " + phase.getKey() + " " + phase.getValue())
+                        .collect(Collectors.joining())
                 + "; pgbench gap " + pgbench.gapMillis() + " ms"
                 + answers.stream()
                         .map(answer -> "; " + answer.name() + " responded at " + answer.readMillis() + " "

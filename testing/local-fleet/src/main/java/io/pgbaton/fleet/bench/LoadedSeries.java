@@ -1,8 +1,8 @@
 package io.pgbaton.fleet.bench;
-import io.pgbaton.fleet.run.Host;
 
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.access.ServerClient;
@@ -18,6 +18,7 @@ import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
+import io.pgbaton.fleet.run.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,10 +27,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ final class LoadedSeries implements AutoCloseable {
     private final FailoverApi failover;
     private @Nullable Process pgbench;
 
-    LoadedSeries(HostFleet hosts) {
+    private LoadedSeries(HostFleet hosts) {
         this.hosts = hosts;
         this.fleet = hosts.fleet();
         this.database = new PgbenchDatabase(fleet);
@@ -59,7 +60,15 @@ final class LoadedSeries implements AutoCloseable {
         this.failover = new FailoverApi(fleet.login());
     }
 
-    void run(BiConsumer<LoadedFault, LoadedSample> listener) {
+    static Map<LoadedFault, LoadedSample> measureOn(HostFleet hosts, ConsoleOutput console) {
+        try (LoadedSeries series = new LoadedSeries(hosts)) {
+            return series.run(console);
+        }
+    }
+
+    private Map<LoadedFault, LoadedSample> run(ConsoleOutput console) {
+        database.fill(PgbenchDatabase.DEFAULT_MEGABYTES, console);
+        Map<LoadedFault, LoadedSample> samples = new EnumMap<>(LoadedFault.class);
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         restartPgbench(primary);
         for (LoadedFault fault : LoadedFault.values()) {
@@ -70,16 +79,18 @@ final class LoadedSeries implements AutoCloseable {
             }
             // A replay backlog from the previous fault must not count toward this one.
             database.awaitReplay(primary);
-            try (ClientObserver observer =
-                    ClientObserver.start(fleet, cluster, CONNECT_TIMEOUT, ClientObserver.on(hosts), ROWS_PER_SECOND)) {
+            try (ClientObserver observer = ClientObserver.start(hosts, cluster, CONNECT_TIMEOUT, ROWS_PER_SECOND)) {
                 Deadline.in(WARM_UP).await(() -> false);
                 if (!writtenNode(observer).equals(primary)) {
                     throw new FleetException("The load alone caused a failover from " + primary.label());
                 }
-                listener.accept(fault, measure(fault, primary, observer));
+                LoadedSample sample = measure(fault, primary, observer);
+                console.println(fault.label() + ": " + sample.summary());
+                samples.put(fault, sample);
                 primary = writtenNode(observer);
             }
         }
+        return samples;
     }
 
     @Override
@@ -90,12 +101,16 @@ final class LoadedSeries implements AutoCloseable {
     }
 
     /// The guard and the agent would fence a server that is writable without a lease.
-private static void killGuardAndAgent(Host host) {
-if (host.isGuardRunning()) { host.kill(FaultTarget.GUARD); }
-if (host.isAgentRunning()) { host.kill(FaultTarget.AGENT); }
-}
+    private static void killGuardAndAgent(Host host) {
+        if (host.isGuardRunning()) {
+            host.kill(FaultTarget.GUARD);
+        }
+        if (host.isAgentRunning()) {
+            host.kill(FaultTarget.AGENT);
+        }
+    }
 
-private LoadedSample measure(LoadedFault fault, NodePlan old, ClientObserver observer) {
+    private LoadedSample measure(LoadedFault fault, NodePlan old, ClientObserver observer) {
         Instant start = Instant.now();
         long begin = System.nanoTime();
         Map<String, Long> scriptPhases = Map.of();

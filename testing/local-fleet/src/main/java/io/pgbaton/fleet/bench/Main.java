@@ -24,11 +24,9 @@ import picocli.CommandLine.Command;
             ChaosBench.class,
             SoakBench.class,
             AgentBench.class,
-            
             CopyBench.class,
             FleetBench.class,
             MonitorBench.class,
-            
             SignBench.class,
             NotifyBench.class
         })

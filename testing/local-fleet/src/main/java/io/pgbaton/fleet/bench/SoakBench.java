@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,11 +61,9 @@ final class SoakBench implements Runnable {
                 .resolve("soak-" + mode + "-" + seed + "-" + Instant.now().getEpochSecond()));
         ConsoleOutput console = ConsoleOutput.standard();
         console.stderr().println("Running " + options.command() + ". The logs will be saved in " + directory + ".");
-        List<SoakReport> reports = new ArrayList<>();
-        new SoakScenario(options, directory, console.stderr()).run(reports::add);
-        SoakReport report = reports.getFirst();
+        SoakReport report = new SoakScenario(options, directory, console.stderr()).run();
         if (json) {
-            console.println(new String(JsonCodec.write(reports), StandardCharsets.UTF_8));
+            console.println(new String(JsonCodec.write(List.of(report)), StandardCharsets.UTF_8));
         } else {
             console.table(report.table());
         }

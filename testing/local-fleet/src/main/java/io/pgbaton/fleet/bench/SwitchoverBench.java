@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Option;
             "--faults makes each switchover step fail in turn, on simulated hosts as in ./bench chaos, and reports the"
                     + " effect on the client and the CLI output. It requires root.",
             "",
-            
             "--direct does not require PgBouncer. A direct client loses its connection during a switchover and"
                     + " reconnects to the new primary."
         },
@@ -70,7 +68,7 @@ final class SwitchoverBench implements Runnable {
             breakEachStep();
             return;
         }
-        
+
         List<SwitchoverRow> rows =
                 kinds.isSpecified() ? bench.with(kinds.secured(), this::measure) : bench.with(this::measure);
         List<List<String>> cells = new ArrayList<>(List.of(SwitchoverRow.HEADINGS));

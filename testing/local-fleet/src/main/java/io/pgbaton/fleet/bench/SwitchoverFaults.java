@@ -1,11 +1,11 @@
 package io.pgbaton.fleet.bench;
 
-import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.ClientImpact;
+import io.pgbaton.fleet.chaos.FleetSpec;
+import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
-import io.pgbaton.fleet.chaos.scenario.SwitchoverScenarios;
-import io.pgbaton.fleet.hosts.HostRequirements;
+import io.pgbaton.fleet.chaos.ScenarioRunner;
+import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,20 +15,16 @@ import java.util.stream.Stream;
 /// Makes each step of a switchover fail in turn, and reports the effect and the CLI output.
 public final class SwitchoverFaults {
 
-    private static final ChaosSuite.Options OPTIONS = new ChaosSuite.Options(true, "", Optional.empty(), true);
-
     private SwitchoverFaults() {}
 
     public static List<ScenarioResult> run() {
-        HostRequirements.missing().ifPresent(missing -> {
-            throw new FleetException(missing);
-        });
-        List<ScenarioResult> outcomes = new ArrayList<>();
-        new ChaosSuite(BenchSetup.stderr(), OPTIONS).run(SwitchoverScenarios.all(), 1, outcome -> {
-            outcomes.add(outcome);
-            BenchSetup.stderr().println(ChaosTable.line(outcome));
-        });
-        return outcomes;
+        List<Scenario> scenarios = ScenarioCatalog.SWITCHOVERS.scenarios();
+        try (ScenarioRunner runner =
+                new ScenarioRunner(scenarios, FleetSpec.of(true, List.of()), true, Optional.empty())) {
+            return scenarios.stream()
+                    .flatMap(scenario -> runner.run(scenario, 1).stream())
+                    .toList();
+        }
     }
 
     public static List<List<String>> table(List<ScenarioResult> outcomes) {

@@ -10,7 +10,6 @@ import io.pgbaton.fleet.client.WritablePeriods;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.client.WriteGap;
 import io.pgbaton.fleet.plan.ClusterPlan;
-import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
 import java.time.Duration;
@@ -28,69 +27,25 @@ public final class ClientObserver implements AutoCloseable {
     private final List<ServerProbe> probes = new ArrayList<>();
     private long startNanos;
 
-    /// Selects the hosts on which the client threads run.
-    public interface ThreadPlacement {
-
-        /// Returns a thread for the client that writes to the current primary.
-        Thread client(Runnable work);
-
-        /// A thread on the host of `node`.
-        Thread onNode(NodePlan node, Runnable work);
-    }
-
-    /// Runs all threads on the local host.
-    public static final ThreadPlacement LOCAL = new ThreadPlacement() {
-        @Override
-        public Thread client(Runnable work) {
-            return Thread.ofPlatform().daemon().name("client").unstarted(work);
-        }
-
-        @Override
-        public Thread onNode(NodePlan node, Runnable work) {
-            return Thread.ofPlatform().daemon().name("probe of " + node.label()).unstarted(work);
-        }
-    };
-
-    /// Runs the writer on the client host of `hosts`, and each probe on the host of its server.
-    public static ThreadPlacement on(HostFleet hosts) {
-        return new ThreadPlacement() {
-            @Override
-            public Thread client(Runnable work) {
-                return hosts.client().namespace().thread("client", work);
-            }
-
-            @Override
-            public Thread onNode(NodePlan node, Runnable work) {
-                return hosts.host(node).namespace().thread("probe of " + node.label(), work);
-            }
-        };
-    }
-
     private ClientObserver(Fleet fleet, ClusterPlan cluster, WriteClient writer) {
         this.fleet = fleet;
         this.cluster = cluster;
         this.writer = writer;
     }
 
-    /// Starts the writer and the probes, and returns when writes succeed.
-    public static ClientObserver start(
-            Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement) {
-        return start(fleet, cluster, connectTimeout, placement, WriteClient.DEFAULT_RATE);
-    }
-
-    /// Starts them with a writer that inserts about `perSecond` rows per second.
-    public static ClientObserver start(
-            Fleet fleet, ClusterPlan cluster, Duration connectTimeout, ThreadPlacement placement, int perSecond) {
+    /// Starts the probes and a writer of about `perSecond` rows per second, and returns when writes succeed.
+    public static ClientObserver start(HostFleet hosts, ClusterPlan cluster, Duration connectTimeout, int perSecond) {
+        Fleet fleet = hosts.fleet();
         ServerClient servers = fleet.servers();
         ServerProbe.prepare(servers.requirePrimary(cluster), servers);
         ClientObserver observer = new ClientObserver(
                 fleet,
                 cluster,
                 WriteClient.start(
-                        cluster, new ServerClient(fleet.login(), connectTimeout), perSecond, placement::client));
+                        cluster, new ServerClient(fleet.login(), connectTimeout), perSecond, hosts::clientThread));
         cluster.nodes()
-                .forEach(node ->
-                        observer.probes.add(ServerProbe.start(node, servers, work -> placement.onNode(node, work))));
+                .forEach(node -> observer.probes.add(
+                        ServerProbe.start(node, servers, work -> hosts.threadOn(node.label(), work))));
         if (!Deadline.in(START_TIMEOUT)
                 .await(() -> observer.writer.acknowledged() > 50
                         && observer.probeWrites().size() > 2)) {

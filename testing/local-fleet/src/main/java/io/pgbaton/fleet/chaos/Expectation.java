@@ -9,6 +9,9 @@ import java.util.List;
 /// Both apply to an idle machine, and zero means no limit.
 public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration back) {
 
+    /// Clients notice nothing, and the primary's PostgreSQL is not restarted.
+    public static final Expectation UNDISTURBED = noFailover(Duration.ofMillis(500));
+
     /// How many times the primary role may move to another node.
     public enum Handovers {
         NONE(0, 0),
@@ -47,6 +50,10 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
 
     public static Expectation atMostOneFailover() {
         return new Expectation(Handovers.AT_MOST_ONE, Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO);
+    }
+
+    public static Expectation anyPrimary(Loss loss) {
+        return new Expectation(Handovers.ANY, loss, Duration.ZERO, Duration.ZERO);
     }
 
     public Expectation recoversWithin(Duration recovery) {

@@ -1,26 +1,29 @@
 package io.pgbaton.fleet.chaos;
 
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.ConsoleOutput;
-import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
-import io.pgbaton.fleet.access.ReadinessProbe;
 import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.hosts.Network;
 import io.pgbaton.fleet.hosts.NetworkHost;
+import io.pgbaton.fleet.hosts.PacketDelay;
 import io.pgbaton.fleet.hosts.WallClock;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
-import io.pgbaton.fleet.plan.HostAddresses;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;
-import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetLauncher;
 import io.pgbaton.fleet.run.FleetShutdown;
 import io.pgbaton.fleet.run.Installation;
 import io.pgbaton.fleet.run.LaunchOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,263 +31,245 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/// A fleet in which each component, the client and the operator run on separate simulated hosts.
+/// A fleet and the hosts that it runs on. Unless the fleet uses the loopback network, each component, the client and
+/// the operator have a simulated host.
 public final class HostFleet implements AutoCloseable {
 
-    /// The variable properties of a fleet: the number of brokers and failover services, the resources that hosts do
-    /// not share, additional agent settings, and whether it is secured ([FleetPlan]).
-    public record Shape(
-            int brokers,
-            int failoverServices,
-            Set<Isolation> isolated,
-            String agentSettings,
-            boolean secured,
-            Extras extras) {
+    public static final String VIRTUAL_IP = FleetLayout.ADDRESSES.host(250);
 
-        public Shape(
-                int brokers, int failoverServices, Set<Isolation> isolated, String agentSettings, boolean secured) {
-            this(
-                    brokers,
-                    failoverServices,
-                    isolated,
-                    agentSettings,
-                    secured,
-                    new Extras(false, false, Optional.empty()));
-        }
-    }
-
-    /// Additions to a fleet of one three-node cluster: a cluster of each other topology, the monitor with its
-    /// history database, and an older distribution to start from.
-    public record Extras(boolean everyTopology, boolean monitor, Optional<Path> olderVersion) {}
-
-    /// A resource that each host can have for itself instead of sharing it with the machine.
-    public enum Isolation {
-        /// A disk for every node.
-        DISK,
-        /// A wall clock for every host.
-        CLOCK
-    }
-
-    private static final HostAddresses ADDRESSES = new HostAddresses("10.86.0");
-    private static final int STANDBYS = 2;
-    private static final int MAX_BROKERS = 3;
-    private static final int MAX_FAILOVER_SERVICES = 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String CLIENT = "client";
     private static final String OPERATOR = "operator";
 
-    private final Network network;
-    private final Map<NodePlan, Disk> disks;
-    private final Fleet fleet;
+    private final Teardown teardown = Teardown.begin();
+    private final Map<NodePlan, Disk> disks = new HashMap<>();
+    private final List<PacketDelay> delays = new ArrayList<>();
+    private @Nullable Network network;
+    private @Nullable Fleet fleet;
+    private volatile Optional<Path> logs = Optional.empty();
 
-    private HostFleet(Network network, Map<NodePlan, Disk> disks, Fleet fleet) {
-        this.network = network;
-        this.disks = disks;
-        this.fleet = fleet;
+    private HostFleet() {}
+
+    /// Wraps a fleet that already runs on the loopback network. Closing the result does not stop the fleet.
+    static HostFleet of(Fleet running) {
+        HostFleet hosts = new HostFleet();
+        hosts.fleet = running;
+        return hosts;
     }
 
-    /// Creates the hosts for the largest possible fleet.
-    public static Network hosts() {
-        Map<String, String> addresses = new LinkedHashMap<>();
-        FleetPlan largest = plan(MAX_BROKERS, MAX_FAILOVER_SERVICES).withEveryTopology();
-        for (int broker = 1; broker <= MAX_BROKERS; broker++) {
-            addresses.put(Fleet.brokerName(broker), ADDRESSES.broker(broker));
+    /// Starts a fleet in a temporary directory. The fleet is removed when it is closed, when it fails to start, or
+    /// when this process is interrupted. Its log files are copied to `logs` first.
+    public static HostFleet start(
+            FleetLayout layout, Set<FleetNeed> needs, FleetSpec spec, Optional<Path> logs, ConsoleOutput console) {
+        HostFleet hosts = new HostFleet();
+        hosts.saveLogsOnClose(logs);
+        try {
+            hosts.launch(layout, needs, spec, console);
+            return hosts;
+        } catch (RuntimeException e) {
+            hosts.close();
+            throw e;
         }
-        largest.failovers().forEach(service -> addresses.put(service.name(), service.host(largest)));
-        addresses.put(ServiceKind.MONITOR.program(), largest.history().host());
-        largest.members().forEach(node -> addresses.put(hostOf(node), node.host()));
-        addresses.put(CLIENT, ADDRESSES.host(60));
-        addresses.put(OPERATOR, ADDRESSES.host(61));
-        return Network.of(addresses);
     }
 
-    /// Starts a fleet on the given hosts.
-    public static HostFleet on(Network network, Path root, Shape shape, ConsoleOutput console) {
-        return on(network, root, shape, FleetTuning.NONE, console);
-    }
-
-    public static HostFleet on(Network network, Path root, Shape shape, FleetTuning tuning, ConsoleOutput console) {
-        FleetDirectory folder = new FleetDirectory(root);
-        Map<NodePlan, Disk> disks = new HashMap<>();
-        // Agents on different hosts need the cluster secret to grant leases to each other.
-        String settings = "cluster_secret = '" + UUID.randomUUID() + "'\n" + shape.agentSettings();
-        boolean clocks = shape.isolated().contains(Isolation.CLOCK);
+    private void launch(FleetLayout layout, Set<FleetNeed> needs, FleetSpec spec, ConsoleOutput console) {
+        FleetPlan plan = spec.plan(layout);
+        network = plan.isOnNetwork() ? Network.of(addresses(plan)) : null;
+        Path root = teardown.register(
+                network == null ? TestDirectories.temporary("chaos") : network.newDirectory(), TestDirectories::delete);
+        teardown.register(disks.values(), all -> all.forEach(Disk::close));
+        FleetDirectory folder = teardown.register(new FleetDirectory(root.resolve("fleet")), this::stop);
         LaunchOptions options = new LaunchOptions(
-                component -> commandPrefix(network.host(hostOf(component)), folder, clocks),
-                shape.extras().monitor() ? LaunchOptions.Readers.MONITOR : LaunchOptions.Readers.NONE,
-                settings,
-                directory -> {
-                    shape.extras()
-                            .olderVersion()
-                            .ifPresent(older -> Installation.find()
-                                    .withCopyOf(older, directory)
-                                    .linkFrom(directory.installed()));
-                    disks(shape, disks).accept(directory);
-                    if (clocks) {
-                        WallClock.prepare(directory.root());
-                        network.hosts().forEach(host -> clock(directory, host).reset());
+                component -> commandPrefix(component, folder, needs),
+                readers(layout, needs),
+                agentLines(needs, spec, root),
+                _ -> {
+                    if (layout == FleetLayout.OLDER_VERSION) {
+                        Installation.find()
+                                .withCopyOf(spec.olderVersion().orElseThrow(), folder)
+                                .linkFrom(folder.installed());
                     }
+                    provide(needs, plan, folder);
                 },
-                tuning.failoverLines(),
-                tuning.postgresLines());
-        return new HostFleet(network, disks, FleetLauncher.run(folder, tuning.applyTo(plan(shape)), options, console));
+                spec.failoverLines(),
+                spec.postgresLines());
+        fleet = asOperator(() -> FleetLauncher.run(folder, plan, options, console));
+        if (layout == FleetLayout.LOOPBACK) {
+            createHistory();
+        }
+    }
+
+    private static Map<String, String> addresses(FleetPlan plan) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        for (int broker = 1; broker <= plan.brokers(); broker++) {
+            addresses.put(Fleet.brokerName(broker), plan.addresses().broker(broker));
+        }
+        plan.failovers().forEach(service -> addresses.put(service.name(), service.host(plan)));
+        addresses.put(ServiceKind.MONITOR.program(), plan.history().host());
+        plan.members().forEach(node -> addresses.put(hostOf(node.label()), node.host()));
+        addresses.put(CLIENT, plan.addresses().host(60));
+        addresses.put(OPERATOR, plan.addresses().host(61));
+        return addresses;
+    }
+
+    private static LaunchOptions.Readers readers(FleetLayout layout, Set<FleetNeed> needs) {
+        if (layout == FleetLayout.LOOPBACK) {
+            return LaunchOptions.Readers.ALL;
+        }
+        return needs.contains(FleetNeed.MONITOR) ? LaunchOptions.Readers.MONITOR : LaunchOptions.Readers.NONE;
+    }
+
+    private String agentLines(Set<FleetNeed> needs, FleetSpec spec, Path root) {
+        List<String> lines = new ArrayList<>();
+        if (isSimulated()) {
+            // Agents on different hosts need the cluster secret to grant leases to each other.
+            lines.add("cluster_secret = '" + UUID.randomUUID() + "'");
+        }
+        if (needs.contains(FleetNeed.VIRTUAL_IP)) {
+            // The agents' OS user may be unable to read the original script.
+            ExternalCommand.run(
+                    TIMEOUT, List.of("install", Installation.find().program("pgbaton-vip"), root.toString()));
+            lines.add("role_change_command = '" + root + "/pgbaton-vip " + VIRTUAL_IP + "/24 eth0'");
+        }
+        lines.addAll(spec.agentLines());
+        return String.join("\n", lines) + "\n";
+    }
+
+    private void provide(Set<FleetNeed> needs, FleetPlan plan, FleetDirectory folder) {
+        if (needs.contains(FleetNeed.DISKS)) {
+            for (NodePlan node : plan.nodes()) {
+                disks.put(node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node.label()) + ".img")));
+            }
+        }
+        if (needs.contains(FleetNeed.CLOCKS)) {
+            WallClock.prepare(folder.root());
+            network().hosts().forEach(host -> WallClock.of(host, folder.root()).reset());
+        }
+    }
+
+    private List<String> commandPrefix(String component, FleetDirectory folder, Set<FleetNeed> needs) {
+        if (!isSimulated()) {
+            return List.of();
+        }
+        List<String> prefix = new ArrayList<>(host(component).namespace().commandPrefix());
+        if (needs.contains(FleetNeed.CLOCKS)) {
+            prefix.addAll(WallClock.of(host(component), folder.root()).commandPrefix());
+        }
+        return prefix;
+    }
+
+    /// Produces a promotion, a fence and operator requests that the security scenarios can replay.
+    private void createHistory() {
+        ClusterPlan cluster = fleet().plan().clusters().getFirst();
+        FailoverApi failover = new FailoverApi(fleet().login());
+        failover.submit(cluster.name(), new Request.Pause("to be replayed", null));
+        failover.switchOver(cluster.name(), TIMEOUT);
+        failover.submit(cluster.name(), new Request.Resume());
+        failover.rearm(cluster);
     }
 
     public Fleet fleet() {
-        return fleet;
+        return Objects.requireNonNull(fleet);
+    }
+
+    boolean isSimulated() {
+        return network != null;
     }
 
     public Network network() {
-        return network;
+        return Objects.requireNonNull(network, "This fleet has no simulated hosts");
     }
 
     public NetworkHost host(NodePlan node) {
-        return network.host(hostOf(node));
+        return host(node.label());
     }
 
-    List<NetworkHost> failovers() {
-        return fleet.plan().failovers().stream()
-                .map(service -> network.host(service.name()))
-                .toList();
-    }
-
-    List<NetworkHost> nodes() {
-        return fleet.plan().nodes().stream().map(this::host).toList();
-    }
-
-    List<NetworkHost> brokers() {
-        return IntStream.rangeClosed(1, fleet.plan().brokers())
-                .mapToObj(broker -> network.host(Fleet.brokerName(broker)))
-                .toList();
+    public NetworkHost host(String component) {
+        return network().host(hostOf(component));
     }
 
     public NetworkHost client() {
-        return network.host(CLIENT);
+        return host(CLIENT);
     }
 
-    /// Creates the hosts and an empty directory, and runs `work` on the operator's host. Removes both afterward,
-    /// even if the process is interrupted.
-    public static void withHosts(BiConsumer<Network, Path> work) {
-        try (Network network = hosts()) {
-            Path root = network.newDirectory();
-            Thread cleanup = cleanup(network, root);
-            Runtime.getRuntime().addShutdownHook(cleanup);
-            asOperator(network, () -> work.accept(network, root));
-            Runtime.getRuntime().removeShutdownHook(cleanup);
-            TestDirectories.delete(root);
-        }
+    /// Runs `work` on the operator's host, from which the fleet is reachable.
+    public <T> T asOperator(Supplier<T> work) {
+        return isSimulated() ? host(OPERATOR).namespace().call(work::get) : work.get();
     }
 
-    private static Thread cleanup(Network network, Path root) {
-        return new Thread(
-                () -> {
-                    network.close();
-                    TestDirectories.delete(root);
-                },
-                "hosts-cleanup");
+    Thread clientThread(Runnable work) {
+        return threadOn(CLIENT, work);
     }
 
-    /// Runs `work` on the operator's host, which network partitions never affect.
-    static void asOperator(Network network, Runnable work) {
-        network.host(OPERATOR).namespace().call(Executors.callable(work));
+    Thread threadOn(String component, Runnable work) {
+        return isSimulated()
+                ? host(component).namespace().thread(component, work)
+                : Thread.ofPlatform().daemon().name(component).unstarted(work);
     }
 
-    /// Returns the dedicated disk of `node`.
-    Disk disk(NodePlan node) {
-        Disk disk = disks.get(node);
-        if (disk == null) {
-            throw new FleetException(node.label() + " has no dedicated disk in this fleet");
-        }
-        return disk;
+    /// Requires [FleetNeed#DISKS].
+    public Disk disk(NodePlan node) {
+        return Objects.requireNonNull(disks.get(node), "This fleet has no dedicated disks");
     }
 
-    /// Returns the wall clock of `host`. Requires a fleet with separate clocks.
-    WallClock clock(NetworkHost host) {
-        return clock(fleet.folder(), host);
+    /// Requires [FleetNeed#CLOCKS].
+    public WallClock clock(NetworkHost host) {
+        return WallClock.of(host, fleet().folder().root());
     }
 
     /// Resets all clocks to the real time.
-    void resetClocks() {
-        network.hosts().stream().map(this::clock).filter(WallClock::exists).forEach(WallClock::reset);
+    public void resetClocks() {
+        network().hosts().stream().map(this::clock).filter(WallClock::exists).forEach(WallClock::reset);
     }
 
-    /// Whether the next scenario can run: every standby streams, every failover service is ready, and automatic
-    /// failover is armed.
-    public boolean isUsable() {
-        List<ReadinessProbe> services = fleet.plan().failovers().stream()
-                .map(service -> new ReadinessProbe(service, fleet.login()))
-                .toList();
-        List<ClusterPlan> clusters = fleet.plan().clusters();
-        FailoverApi failover = new FailoverApi(fleet.login());
-        return clusters.stream().allMatch(fleet.servers()::isFullyStreaming)
-                && Deadline.in(Duration.ofSeconds(60))
-                        .pollingEvery(Duration.ofMillis(100))
-                        .await(() -> services.stream().allMatch(ReadinessProbe::isReady)
-                                && clusters.stream()
-                                        .allMatch(cluster ->
-                                                failover.acknowledge(cluster.name()) && failover.isArmed(cluster)));
+    /// Delays all packets that `senders` send.
+    public void addLatency(List<NetworkHost> senders, Duration delay) {
+        senders.forEach(host -> delays.add(PacketDelay.of(host, delay)));
     }
 
-    /// Copies all log files to `target` for diagnosis.
-    public void copyLogs(Path target) {
-        fleet.copyLogs(target);
+    public void removeLatency() {
+        delays.forEach(PacketDelay::close);
+        delays.clear();
     }
 
-    /// Stops the fleet and deletes its directory. The hosts remain.
+    /// Kills every process on `victims` with one command.
+    public void kill(List<NetworkHost> victims) {
+        Signal.KILL.sendTo(victims.stream()
+                .flatMap(host -> host.namespace().processes().stream())
+                .map(ProcessId::pid)
+                .toList());
+        victims.forEach(host -> host.namespace().killAll());
+    }
+
+    void saveLogsOnClose(Optional<Path> directory) {
+        logs = directory;
+    }
+
     @Override
     public void close() {
-        FleetShutdown.of(fleet.folder()).killAll();
-        disks.values().forEach(Disk::close);
-        TestDirectories.delete(fleet.folder().root());
+        teardown.close();
     }
 
-    private static Consumer<FleetDirectory> disks(Shape shape, Map<NodePlan, Disk> created) {
-        if (!shape.isolated().contains(Isolation.DISK)) {
-            return _ -> {};
+    private void stop(FleetDirectory folder) {
+        if (network != null) {
+            network.close();
         }
-        return folder -> plan(shape)
-                .nodes()
-                .forEach(node -> created.put(
-                        node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node) + ".img"))));
-    }
-
-    private static FleetPlan plan(Shape shape) {
-        FleetPlan single = plan(shape.brokers(), shape.failoverServices());
-        FleetPlan plan = shape.extras().everyTopology() ? single.withEveryTopology() : single;
-        return shape.secured() ? plan : plan.insecure();
-    }
-
-    private static FleetPlan plan(int brokers, int failoverServices) {
-        return FleetPlan.of(FleetPlan.DEFAULT_BASE_PORT, brokers, 1, STANDBYS, ADDRESSES)
-                .withFailoverServices(failoverServices);
-    }
-
-    private static String hostOf(NodePlan node) {
-        return node.cluster() + "-" + node.name();
+        if (Files.exists(folder.state())) {
+            FleetShutdown.of(folder).killAll();
+            logs.ifPresent(folder::copyLogs);
+        }
     }
 
     /// Maps a component to its host: `guard orders/n1` runs on `orders-n1`, and other components on a host of the
     /// same name.
     private static String hostOf(String component) {
         return component.substring(component.indexOf(' ') + 1).replace('/', '-');
-    }
-
-    private static List<String> commandPrefix(NetworkHost host, FleetDirectory folder, boolean clocks) {
-        List<String> prefix = new ArrayList<>(host.namespace().commandPrefix());
-        if (clocks) {
-            prefix.addAll(clock(folder, host).commandPrefix());
-        }
-        return prefix;
-    }
-
-    private static WallClock clock(FleetDirectory folder, NetworkHost host) {
-        return WallClock.of(host, folder.root());
     }
 }

@@ -97,7 +97,7 @@ public final class KafkaFaults {
         }
     }
 
-    void removeTopics(List<Topic> topics) {
+    public void removeTopics(List<Topic> topics) {
         try (Admin admin = admin()) {
             get(admin.deleteTopics(topics.stream().map(Topic::topicName).toList())
                     .all());
@@ -114,8 +114,9 @@ public final class KafkaFaults {
         }
     }
 
-    /// Returns the broker that leads the given partition of the decision log.
-    public int leaderOfDecisions(int partition) {
+    /// Returns the ID of the broker that leads the cluster's partition of the decision log.
+    public int leadingBroker() {
+        int partition = partitionOfDecisions();
         try (Admin admin = admin()) {
             String topic = Topic.DECISIONS.topicName();
             return get(admin.describeTopics(Set.of(topic))

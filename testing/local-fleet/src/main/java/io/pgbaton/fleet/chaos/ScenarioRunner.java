@@ -1,74 +1,163 @@
 package io.pgbaton.fleet.chaos;
 
+import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.plan.ClusterPlan;
-import io.pgbaton.fleet.plan.NodePlan;
-import io.pgbaton.fleet.process.Deadline;
-import java.time.Duration;
+import io.pgbaton.fleet.run.Fleet;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// Runs one scenario on one fleet and reports its effect on clients.
-public final class ScenarioRunner {
+/// Runs scenarios and reports their effect on clients. Consecutive scenarios with the same [FleetLayout] share a
+/// fleet. The runner restores its health after each one, and replaces it if a script or the recovery has failed.
+public final class ScenarioRunner implements AutoCloseable {
 
-    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
+    /// Kafka clients log every connection that a fault breaks. The reference keeps the level from being reset.
+    private static final Logger KAFKA = Logger.getLogger("org.apache.kafka");
 
-    private final HostFleet hosts;
-    private final ClusterPlan cluster;
+    private final List<Scenario> planned;
+    private final FleetSpec spec;
     private final boolean shortened;
-    private final List<String> failures = new ArrayList<>();
-    private long recoveryMillis;
+    private final Optional<Path> logs;
+    private final ConsoleOutput console = ConsoleOutput.standard().stderr();
+    private @Nullable HostFleet current;
+    private @Nullable FleetLayout layout;
 
-    public ScenarioRunner(HostFleet hosts, boolean shortened) {
-        this.hosts = hosts;
-        this.cluster = hosts.fleet().plan().clusters().getFirst();
+    private record Outcome(List<ScenarioResult> results, boolean fleetUsable) {}
+
+    /// Creates a runner without starting a fleet.
+    ///
+    /// @param planned the scenarios that may run. A fleet meets the needs of all those with its layout
+    /// @param shortened whether to shorten idle waits
+    /// @param logs where to copy the log files if a scenario fails, is interrupted or misses a time target
+    public ScenarioRunner(List<Scenario> planned, FleetSpec spec, boolean shortened, Optional<Path> logs) {
+        this.planned = planned;
+        this.spec = spec;
         this.shortened = shortened;
+        this.logs = logs;
+        KAFKA.setLevel(Level.OFF);
     }
 
-    public ScenarioResult run(Scenario scenario) {
-        NodePlan primary = hosts.fleet().servers().requirePrimary(cluster);
-        try (ClientObserver clients =
-                ClientObserver.start(hosts.fleet(), cluster, scenario.connectTimeout(), ClientObserver.on(hosts))) {
-            Testbed testbed = new Testbed(hosts, clients.writer(), shortened, primary);
-            injectFault(scenario, testbed);
-            recover(testbed);
-            return outcome(scenario, clients.impact(recoveryMillis), testbed);
-        }
+    /// Runs `scenario` on the first cluster of a running sandbox.
+    public static ScenarioResult runOn(Fleet sandbox, Scenario scenario) {
+        return runOn(HostFleet.of(sandbox), scenario);
     }
 
-    private void injectFault(Scenario scenario, Testbed testbed) {
-        try {
-            scenario.script().run(testbed);
-        } catch (FleetException e) {
-            failures.add(String.valueOf(e.getMessage()));
-        }
+    /// Runs `scenario` on the first cluster of a fleet that the caller has prepared.
+    public static ScenarioResult runOn(HostFleet hosts, Scenario scenario) {
+        return hosts.asOperator(() -> play(hosts, scenario, false, 1)).results().getFirst();
     }
 
-    private void recover(Testbed testbed) {
+    /// Runs `scenario`, prints its progress, and returns one result for each cluster. `seed` selects the script's
+    /// random choices.
+    public List<ScenarioResult> run(Scenario scenario, int seed) {
+        List<ScenarioResult> results = missing(scenario)
+                .map(reason -> List.of(ScenarioResult.skipped(scenario, reason)))
+                .orElseGet(() -> runOnSharedFleet(scenario, seed));
+        results.forEach(result -> console.println(result.summary()));
+        return results;
+    }
+
+    private List<ScenarioResult> runOnSharedFleet(Scenario scenario, int seed) {
+        Optional<Path> directory = logs.map(parent -> parent.resolve(scenario.name() + "-" + seed));
+        HostFleet hosts = fleetWith(scenario.layout(), directory);
+        hosts.saveLogsOnClose(directory);
         long begin = System.nanoTime();
+        Outcome outcome = hosts.asOperator(() -> play(hosts, scenario, shortened, seed));
+        console.println(scenario.name() + " (seed " + seed + ") took " + Testbed.millisSince(begin) / 1000 + " s");
+        if (outcome.results().stream().anyMatch(ScenarioResult::missedAnything)) {
+            directory.ifPresent(hosts.fleet()::copyLogs);
+        }
+        hosts.saveLogsOnClose(Optional.empty());
+        if (!outcome.fleetUsable() || layout == FleetLayout.OLDER_VERSION) {
+            close();
+        }
+        return outcome.results();
+    }
+
+    private HostFleet fleetWith(FleetLayout wanted, Optional<Path> directory) {
+        if (current == null || layout != wanted) {
+            close();
+            Set<FleetNeed> needs = planned.stream()
+                    .filter(scenario ->
+                            scenario.layout() == wanted && missing(scenario).isEmpty())
+                    .flatMap(scenario -> scenario.needs().stream())
+                    .collect(Collectors.toSet());
+            current = HostFleet.start(wanted, needs, spec, directory, console);
+            layout = wanted;
+        }
+        return current;
+    }
+
+    private Optional<String> missing(Scenario scenario) {
+        if (scenario.layout() == FleetLayout.OLDER_VERSION
+                && spec.olderVersion().isEmpty()) {
+            return Optional.of("it requires --upgrade-from");
+        }
+        return scenario.needs().stream()
+                .flatMap(need -> need.missing().stream())
+                .findFirst();
+    }
+
+    private static Outcome play(HostFleet hosts, Scenario scenario, boolean shortened, int seed) {
+        List<ClusterPlan> plans = hosts.fleet().plan().clusters();
+        List<Testbed> clusters = new ArrayList<>();
         try {
-            testbed.restore();
-            hosts.fleet().awaitBrokers();
-            if (!Deadline.in(RECOVERY_TIMEOUT)
-                    .await(() -> hosts.fleet().servers().isFullyStreaming(cluster))) {
-                failures.add("no primary with every standby streaming " + RECOVERY_TIMEOUT.toSeconds()
-                        + " s after all faults were removed");
+            for (ClusterPlan plan : scenario.layout().hasEveryTopology() ? plans : plans.subList(0, 1)) {
+                clusters.add(new Testbed(hosts, plan, scenario, shortened, seed, clusters));
             }
-            recoveryMillis = (System.nanoTime() - begin) / 1_000_000;
-            testbed.awaitWrites();
-            new FailoverApi(hosts.fleet().login()).rearm(cluster);
-        } catch (FleetException e) {
-            failures.add(String.valueOf(e.getMessage()));
+            Testbed first = clusters.getFirst();
+            boolean completed = attempt(clusters, () -> scenario.script().run(first));
+            long begin = System.nanoTime();
+            boolean streaming = attempt(clusters, () -> {
+                first.restore();
+                if (hosts.isSimulated()) {
+                    hosts.fleet().awaitBrokers();
+                }
+                clusters.forEach(Testbed::awaitHealthy);
+            });
+            long recoveryMillis = Testbed.millisSince(begin);
+            boolean recovered = streaming
+                    && attempt(clusters, () -> {
+                        first.rearmFleet();
+                        clusters.forEach(Testbed::awaitWrites);
+                    });
+            return new Outcome(
+                    clusters.stream()
+                            .map(cluster -> cluster.result(scenario, recoveryMillis))
+                            .toList(),
+                    completed && recovered);
+        } finally {
+            clusters.forEach(Testbed::stopClients);
         }
     }
 
-    private ScenarioResult outcome(Scenario scenario, ClientImpact impact, Testbed testbed) {
-        List<String> broken = new ArrayList<>(failures);
-        broken.addAll(scenario.expectation().broken(impact));
-        List<String> late = new ArrayList<>(testbed.missedTargets());
-        late.addAll(scenario.expectation().late(impact));
-        return new ScenarioResult(
-                scenario.number(), scenario.name(), scenario.title(), impact, testbed.notes(), broken, late, "");
+    /// Returns whether `step` completed. Its failure is a failure of every cluster.
+    private static boolean attempt(List<Testbed> clusters, Runnable step) {
+        try {
+            step.run();
+            return true;
+        } catch (RuntimeException e) {
+            String failure = e instanceof FleetException
+                    ? String.valueOf(e.getMessage())
+                    : e + " at " + List.of(e.getStackTrace());
+            clusters.forEach(cluster -> cluster.fail(failure));
+            return false;
+        }
+    }
+
+    /// Stops the current fleet.
+    @Override
+    public void close() {
+        if (current != null) {
+            current.close();
+            current = null;
+        }
     }
 }

@@ -1,49 +1,113 @@
 package io.pgbaton.fleet.chaos;
 
-import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.access.ReadinessProbe;
+import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.WriteClient;
-import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.hosts.NetworkPartitions;
-import io.pgbaton.fleet.hosts.PacketDelay;
-import io.pgbaton.fleet.hosts.WallClock;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.ServiceInstance;
+import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
 import io.pgbaton.fleet.run.Host;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The environment of a scenario: the fleet, its hosts and a continuously writing client.
+/// One cluster during a scenario: its fleet, a continuously writing client, and the checks that have failed so far.
+/// A script receives the testbed of the fleet's first cluster, which has three nodes.
 public final class Testbed {
 
     private static final Duration RECENT_WRITE_WINDOW = Duration.ofSeconds(1);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private final HostFleet hosts;
-    private final WriteClient client;
-    private final boolean shortened;
-    private final NodePlan primary;
-    private final List<PacketDelay> delays = new ArrayList<>();
-    private final List<String> notes = new ArrayList<>();
-    private final List<String> missedTargets = new ArrayList<>();
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
+    /// With several clusters, this rate resolves gaps to 10 ms and leaves a small machine enough CPU for the fleet.
+    private static final int SHARED_ROWS_PER_SECOND = 100;
 
-    public Testbed(HostFleet hosts, WriteClient client, boolean shortened, NodePlan primary) {
+    private final HostFleet hosts;
+    private final boolean shortened;
+    private final int seed;
+    private final List<Testbed> clusters;
+    private final FailoverApi failover;
+    private final NodePlan primary;
+    private final PostgresProcesses server;
+    private final Optional<Long> initialPostmaster;
+    private final ClientObserver observer;
+    private final WriteClient client;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> broken = new ArrayList<>();
+    private final List<String> late = new ArrayList<>();
+    private Expectation expectation;
+
+    /// Starts the clients. The caller adds the testbed to `clusters`, which all testbeds of a run share.
+    Testbed(
+            HostFleet hosts,
+            ClusterPlan cluster,
+            Scenario scenario,
+            boolean shortened,
+            int seed,
+            List<Testbed> clusters) {
         this.hosts = hosts;
-        this.client = client;
         this.shortened = shortened;
-        this.primary = primary;
+        this.seed = seed;
+        this.clusters = clusters;
+        this.expectation = clusters.isEmpty() ? scenario.expectation() : Expectation.UNDISTURBED;
+        this.failover = new FailoverApi(hosts.fleet().login());
+        this.primary = hosts.fleet().servers().requirePrimary(cluster);
+        this.server = hosts.fleet().data(primary).processes();
+        this.initialPostmaster = server.postmaster();
+        int rate = scenario.layout().hasEveryTopology() ? SHARED_ROWS_PER_SECOND : WriteClient.DEFAULT_RATE;
+        this.observer = ClientObserver.start(hosts, cluster, scenario.connectTimeout(), rate);
+        this.client = observer.writer();
+    }
+
+    public HostFleet hosts() {
+        return hosts;
+    }
+
+    public WriteClient client() {
+        return client;
+    }
+
+    /// Returns the API of the first failover service.
+    public FailoverApi failover() {
+        return failover;
+    }
+
+    public int seed() {
+        return seed;
+    }
+
+    /// Returns the testbeds of all clusters, including this one.
+    public List<Testbed> clusters() {
+        return List.copyOf(clusters);
+    }
+
+    /// Returns the testbeds of the clusters that have a standby.
+    public List<Testbed> replicated() {
+        return clusters.stream()
+                .filter(cluster -> !cluster.standbys().isEmpty())
+                .toList();
+    }
+
+    public String name() {
+        return primary.cluster();
     }
 
     public Fleet fleet() {
@@ -77,7 +141,9 @@ public final class Testbed {
     }
 
     public List<FleetComponent> brokers() {
-        return hosts.brokers().stream().map(host -> component(host.name())).toList();
+        return IntStream.rangeClosed(1, fleet().plan().brokers())
+                .mapToObj(broker -> component(Fleet.brokerName(broker)))
+                .toList();
     }
 
     /// Starts the brokers that are down and waits for them, so that later timeouts do not include Kafka's startup.
@@ -87,16 +153,31 @@ public final class Testbed {
     }
 
     public List<NetworkHost> brokerHosts() {
-        return hosts.brokers();
+        return brokers().stream().map(broker -> hosts.host(broker.name())).toList();
     }
 
     /// Returns all failover services, with the owner of the cluster's partition first.
     public List<FleetComponent> failovers() {
-        FailoverServices services = new FailoverServices(fleet().login());
-        poll("every failover service to own partitions", services::isBalanced);
-        return services.ownerFirst(kafka().partitionOfDecisions()).stream()
+        List<ServiceInstance> services = fleet().plan().failovers();
+        // A recently restarted service may still be about to take some partitions over.
+        poll(
+                "every failover service to own partitions",
+                () -> services.stream()
+                        .noneMatch(service -> partitionsOf(service).isEmpty()));
+        int partition = kafka().partitionOfDecisions();
+        return services.stream()
+                .sorted(Comparator.comparing(service -> !partitionsOf(service).contains(partition)))
                 .map(service -> component(service.name()))
                 .toList();
+    }
+
+    private List<Integer> partitionsOf(ServiceInstance service) {
+        try {
+            return FailoverApi.of(service, fleet().login()).deciding();
+        } catch (FleetException _) {
+            // An unresponsive service owns no partitions.
+            return List.of();
+        }
     }
 
     /// Returns the failover service of a fleet that has only one.
@@ -105,53 +186,25 @@ public final class Testbed {
     }
 
     public List<NetworkHost> nodeHosts() {
-        return hosts.nodes();
+        return fleet().plan().nodes().stream().map(hosts::host).toList();
     }
 
     public List<NetworkHost> serviceHosts() {
-        return hosts.failovers();
-    }
-
-    /// Requires a fleet with separate clocks.
-    public WallClock clock(NetworkHost host) {
-        return hosts.clock(host);
-    }
-
-    public void resetClocks() {
-        hosts.resetClocks();
-    }
-
-    public NetworkHost clientHost() {
-        return hosts.client();
+        return fleet().plan().failovers().stream()
+                .map(service -> hosts.host(service.name()))
+                .toList();
     }
 
     public KafkaFaults kafka() {
         return new KafkaFaults(fleet().login().kafka(), cluster().name());
     }
 
-    /// Deletes topics that the fleet uses.
-    public void removeTopics(List<Topic> topics) {
-        kafka().removeTopics(topics);
+    public KafkaOperator kafkaOperator() {
+        return new KafkaOperator(fleet());
     }
 
     public NetworkPartitions partitions() {
         return hosts.network().partitions();
-    }
-
-    /// Delays all packets that servers and brokers send.
-    public void addLatency(Duration delay) {
-        Stream.concat(hosts.nodes().stream(), hosts.brokers().stream())
-                .forEach(host -> delays.add(PacketDelay.of(host, delay)));
-    }
-
-    public void removeLatency() {
-        delays.forEach(PacketDelay::close);
-        delays.clear();
-    }
-
-    /// Returns the disk of the original primary. Requires a fleet with dedicated disks.
-    public Disk disk() {
-        return hosts.disk(primary);
     }
 
     public void powerOff(NodePlan node) {
@@ -166,7 +219,11 @@ public final class Testbed {
 
     /// Waits for `full`, or for `brief` in a shortened run.
     public void hold(Duration full, Duration brief) {
-        Deadline.in(shortened ? brief : full).await(() -> false);
+        hold(shortened ? brief : full);
+    }
+
+    public void hold(Duration duration) {
+        Deadline.in(duration).await(() -> false);
     }
 
     public void await(String what, BooleanSupplier condition) {
@@ -183,7 +240,7 @@ public final class Testbed {
     }
 
     /// Waits until `lookup` returns a value.
-    private <T> T awaitFound(String what, Supplier<Optional<T>> lookup) {
+    public <T> T awaitFound(String what, Supplier<Optional<T>> lookup) {
         return Deadline.in(TIMEOUT).awaitFound(lookup).orElseThrow(() -> timedOut(what));
     }
 
@@ -196,17 +253,48 @@ public final class Testbed {
         notes.add(text);
     }
 
-    public List<String> notes() {
-        return notes;
+    /// Records a failed check. The script continues, so that one run reports all failures.
+    public void fail(String violation) {
+        broken.add(violation);
+    }
+
+    public void check(boolean condition, String violation) {
+        if (!condition) {
+            fail(violation);
+        }
+    }
+
+    /// Allows a disturbance from now on. The cluster must have been undisturbed until now.
+    public void expect(Expectation next) {
+        checkPrimaryKeptRunning();
+        checkDuration(
+                "write gap before the primary failed", observer.longestGapMillis(), Expectation.UNDISTURBED.gap());
+        expectation = next;
+    }
+
+    private void checkPrimaryKeptRunning() {
+        check(!hasPrimaryStopped(), "the healthy primary " + primary.label() + " was stopped or restarted");
+    }
+
+    private boolean hasPrimaryStopped() {
+        return !server.postmaster().equals(initialPostmaster);
     }
 
     /// Records a missed time target. Like those of an [Expectation], it does not fail the scenario.
     public void missTarget(String text) {
-        missedTargets.add(text);
+        late.add(text);
     }
 
-    List<String> missedTargets() {
-        return missedTargets;
+    /// Notes a measurement, and records a missed time target if it exceeds `limit`.
+    public void checkDuration(String what, long millis, Duration limit) {
+        note(what + ": " + millis + " ms");
+        if (millis > limit.toMillis()) {
+            missTarget(what + " " + millis + " ms, expected at most " + limit.toMillis() + " ms");
+        }
+    }
+
+    public static long millisSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1_000_000;
     }
 
     /// Whether the server of `node` accepts connections.
@@ -258,25 +346,94 @@ public final class Testbed {
         await("acknowledged writes", () -> client.acknowledged() > before + 20);
     }
 
+    /// Waits for a primary with every standby streaming. Queries the standbys too, because a primary still lists a
+    /// standby whose host has lost power.
     public void awaitHealthy() {
-        await("a primary with every standby streaming", () -> fleet().servers().isFullyStreaming(cluster()));
+        ServerClient servers = fleet().servers();
+        Predicate<NodePlan> isUp = node -> servers.snapshot(node)
+                .filter(state -> state.isPrimary() || state.receiving())
+                .isPresent();
+        if (!Deadline.in(RECOVERY_TIMEOUT)
+                .pollingEvery(Duration.ofMillis(200))
+                .await(() -> servers.isFullyStreaming(cluster())
+                        && cluster().nodes().stream().allMatch(isUp))) {
+            throw new FleetException(name() + " has no primary with every standby streaming after "
+                    + RECOVERY_TIMEOUT.toSeconds() + " s");
+        }
     }
 
-    /// Removes all faults: resets clocks and the network, and resumes or restarts all processes.
-    public void restore() {
-        removeLatency();
-        resetClocks();
-        partitions().heal();
-        Stream.concat(hosts.brokers().stream(), hosts.failovers().stream())
-                .map(host -> component(host.name()))
-                .forEach(component -> {
-                    component.resume();
-                    component.start();
-                });
-        for (NodePlan node : cluster().members()) {
-            host(node).resume();
-            powerOn(node);
+    /// Waits until every primary with a standby renews its lease through Kafka again. From then on, the grace
+    /// period cannot expire.
+    public void awaitKafkaLeases() {
+        for (Testbed cluster : replicated()) {
+            Host host = host(cluster.primary);
+            long before = host.kafkaLeaseEnd();
+            poll(
+                    cluster.primary.label() + " to renew its lease through Kafka",
+                    () -> host.kafkaLeaseEnd() > before || cluster.hasPrimaryStopped());
         }
+    }
+
+    /// Waits until the fleet can survive another fault, and acknowledges failovers as an operator would.
+    public void rearmFleet() {
+        if (hosts.isSimulated()) {
+            if (fleet().plan().brokers() > 1) {
+                poll("every Kafka partition to be in sync on every broker", kafkaOperator()::isFullyReplicated);
+            }
+            for (ServiceInstance service : fleet().plan().failovers()) {
+                poll(service.name() + " to become ready", new ReadinessProbe(service, fleet().login())::isReady);
+            }
+        }
+        for (Testbed cluster : clusters) {
+            cluster.awaitHealthy();
+            failover.rearm(cluster.cluster());
+        }
+    }
+
+    /// Removes all faults: resets clocks and the network, and resumes or restarts all processes. On the loopback
+    /// network, restores only the nodes, because the user of a sandbox may have stopped other components.
+    public void restore() {
+        List<NodePlan> members = clusters.stream()
+                .flatMap(cluster -> cluster.cluster().members().stream())
+                .toList();
+        if (hosts.isSimulated()) {
+            hosts.removeLatency();
+            hosts.resetClocks();
+            partitions().heal();
+            members.forEach(node -> hosts.network().powerOn(netHost(node)));
+            Stream.concat(brokerHosts().stream(), serviceHosts().stream())
+                    .map(host -> component(host.name()))
+                    .forEach(component -> {
+                        component.resume();
+                        component.start();
+                    });
+        }
+        for (NodePlan node : members) {
+            host(node).resume();
+            host(node).start();
+        }
+    }
+
+    /// Stops the clients and evaluates what they observed.
+    ScenarioResult result(Scenario scenario, long recoveryMillis) {
+        if (expectation.equals(Expectation.UNDISTURBED)) {
+            checkPrimaryKeptRunning();
+        }
+        ClientImpact impact = observer.impact(recoveryMillis);
+        broken.addAll(expectation.broken(impact));
+        late.addAll(expectation.late(impact));
+        String name = scenario.name() + (clusters.size() > 1 ? "/" + name() : "");
+        String title = scenario.title() + (clusters.size() > 1 ? " (" + topology() + ")" : "");
+        return new ScenarioResult(scenario.number(), name, title, impact, notes, broken, late, "");
+    }
+
+    void stopClients() {
+        observer.close();
+    }
+
+    private String topology() {
+        String nodes = standbys().isEmpty() ? "1 node" : cluster().nodes().size() + " nodes";
+        return cluster().witnesses().isEmpty() ? nodes : nodes + " and a witness";
     }
 
     private boolean lastWrites(int count, NodePlan node) {

@@ -1,13 +1,9 @@
 package io.pgbaton.fleet.demo;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.client.ServerProbe;
-import io.pgbaton.fleet.client.WritablePeriods;
-import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
-import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.sink.ReceivedMessage;
@@ -18,7 +14,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the demo. While a client writes, it kills the primary's postmaster one or more times, then kills a whole
 /// host and brings it back. Finally, it checks pgbaton's guarantees.
@@ -37,9 +35,9 @@ public final class Demo {
     private final Consumer<FailureReport> listener;
 
     /// Creates the demo. `listener` receives the report of each failure after the recovery.
-    public Demo(Fleet fleet, ClusterPlan cluster, Consumer<FailureReport> listener) {
+    public Demo(Fleet fleet, Consumer<FailureReport> listener) {
         this.fleet = fleet;
-        this.cluster = cluster;
+        this.cluster = fleet.plan().clusters().getFirst();
         this.history = new HistoryAudit(fleet, cluster.name());
         this.listener = listener;
     }
@@ -53,58 +51,28 @@ public final class Demo {
     public DemoReport run(int rounds, HistoryDatabase database) {
         requireHealthy();
         Instant start = Clock.systemUTC().instant();
-        WriteClient writer = WriteClient.start(cluster, fleet.servers());
-        List<ServerProbe> probes = List.of();
-        InjectedFailures injected;
-        try (writer) {
-            awaitFirstWrites(writer);
-            probes = probes();
-            injected = injectFailures(new DemoFailures(fleet, cluster, writer, Clock.systemUTC()), rounds, database);
-        } finally {
-            probes.forEach(ServerProbe::close);
+        List<FailureReport> reports = new ArrayList<>();
+        AtomicReference<@Nullable DemoFailures> completed = new AtomicReference<>();
+        ScenarioResult result = DemoFailures.runOn(fleet, failures -> {
+            for (int round = 1; round <= rounds; round++) {
+                reports.add(publish(round == 1 ? withHistory(database, failures) : failures.crashedServer()));
+            }
+            reports.add(publish(failures.lostHost()));
+            reports.add(publish(failures.rejoin(failures.deadNode())));
+            completed.set(failures);
+        });
+        DemoFailures failures = completed.get();
+        long conflicts = result.figures().conflicts();
+        // A split-brain is reported as a failed check.
+        if (failures == null || (conflicts == 0 && !result.broken().isEmpty())) {
+            throw new FleetException(String.join("; ", result.broken()));
         }
-        WritablePeriods periods = WritablePeriods.of(
-                probes.stream().flatMap(probe -> probe.writes().stream()).toList());
-        new FailoverApi(fleet.login()).rearm(cluster);
-        List<FailureReport> reports = injected.reports();
-        DemoReport.Rows rows = new LostRows(fleet, cluster, writer.log()).after(injected.killTimes());
+        DemoReport.Rows rows = failures.rows();
         List<DemoCheck> checks = new ArrayList<>(gapChecks(reports));
         checks.addAll(rowChecks(rows));
-        checks.add(DemoCheck.none("writes accepted by two primaries at once", conflicts(periods, writer)));
+        checks.add(DemoCheck.none("writes accepted by two primaries at once", conflicts));
         checks.addAll(notificationChecks(start));
         return new DemoReport(DemoCheck.allPassed(checks), rows, reports, medians(reports), checks);
-    }
-
-    /// Starts a write probe on each server.
-    private List<ServerProbe> probes() {
-        NodePlan primary = fleet.servers().requirePrimary(cluster);
-        ServerProbe.prepare(primary, fleet.servers());
-        return cluster.nodes().stream()
-                .map(node -> ServerProbe.start(
-                        node,
-                        fleet.servers(),
-                        Thread.ofPlatform().daemon().name("probe of " + node.label())::unstarted))
-                .toList();
-    }
-
-    private static long conflicts(WritablePeriods periods, WriteClient writer) {
-        return periods.conflicts()
-                + writer.log().stream()
-                        .filter(row -> periods.contradicts(row.node(), row.sentNanos(), row.atNanos()))
-                        .count();
-    }
-
-    /// `killTimes` are on the monotonic clock. The last kill is the host loss.
-    private record InjectedFailures(List<FailureReport> reports, List<Long> killTimes) {}
-
-    private InjectedFailures injectFailures(DemoFailures failures, int rounds, HistoryDatabase database) {
-        List<FailureReport> reports = new ArrayList<>();
-        for (int round = 1; round <= rounds; round++) {
-            reports.add(publish(round == 1 ? withHistory(database, failures) : failures.crashedServer()));
-        }
-        reports.add(publish(failures.lostHost()));
-        reports.add(publish(failures.rejoin(failures.deadNode())));
-        return new InjectedFailures(reports, failures.killTimes());
     }
 
     private FailureReport withHistory(HistoryDatabase database, DemoFailures failures) {
@@ -128,12 +96,6 @@ public final class Demo {
         if (!Deadline.in(TIMEOUT).await(() -> fleet.servers().isFullyStreaming(cluster))) {
             throw new FleetException("Cluster " + cluster.name()
                     + " needs a primary with every standby streaming. Check ./sandbox status.");
-        }
-    }
-
-    private static void awaitFirstWrites(WriteClient writer) {
-        if (!Deadline.in(TIMEOUT).await(() -> writer.acknowledged() > 100)) {
-            throw new FleetException("The client cannot write");
         }
     }
 

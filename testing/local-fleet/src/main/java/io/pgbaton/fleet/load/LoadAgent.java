@@ -1,15 +1,12 @@
 package io.pgbaton.fleet.load;
-import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.decision.Phase;
-import java.time.Duration;
-import java.util.function.BiConsumer;
-import io.pgbaton.contracts.vitals.ServerVitals;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
@@ -26,14 +23,15 @@ import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.credentials.signing.RecordSigner;
-import io.pgbaton.fleet.simulated.SimulatedCluster;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated agent and its server. It sends the records of a real agent. Not thread-safe.
@@ -41,7 +39,7 @@ public final class LoadAgent {
 
     static final NodeId FIRST_PRIMARY = new NodeId(1);
 
-private static final SystemId SYSTEM = new SystemId("7301234567890123456");
+    private static final SystemId SYSTEM = new SystemId("7301234567890123456");
     private static final Term FIRST_TERM = new Term(1);
 
     private static final Map<String, String> SETTINGS = Map.of(
@@ -52,9 +50,15 @@ private static final SystemId SYSTEM = new SystemId("7301234567890123456");
             "wal_log_hints", "on",
             "full_page_writes", "on",
             "data_checksums", "on");
-private static final ServerVitals VITALS = new ServerVitals(List.of(new ServerVitals.Volume("data", 1L << 38, 1L << 40)), List.of(), null, new ServerVitals.Ages(10_000_000, 0), SETTINGS);
-private static final Readiness READINESS = new Readiness(null, 0, 0, new Readiness.Spare(8, 8, 1L << 38), null, VITALS);
-private static final long FIRST_VIEW = 2;
+    private static final ServerVitals VITALS = new ServerVitals(
+            List.of(new ServerVitals.Volume("data", 1L << 38, 1L << 40)),
+            List.of(),
+            null,
+            new ServerVitals.Ages(10_000_000, 0),
+            SETTINGS);
+    private static final Readiness READINESS =
+            new Readiness(null, 0, 0, new Readiness.Spare(8, 8, 1L << 38), null, VITALS);
+    private static final long FIRST_VIEW = 2;
     private static final List<String> ATTACHED = List.of("n2:streaming", "n3:streaming");
 
     private final ClusterId cluster;
@@ -66,7 +70,7 @@ private static final long FIRST_VIEW = 2;
     private final String descriptionStart;
 
     private final Duration interval;
-private final BiConsumer<Topic, byte[]> outbox;
+    private final BiConsumer<Topic, byte[]> outbox;
     private ServerState state = ServerState.RUNNING;
     private Role role;
     private @Nullable NodeId upstream;
@@ -81,14 +85,14 @@ private final BiConsumer<Topic, byte[]> outbox;
     private boolean skips;
 
     /// Node 1 starts as the primary. `interval` is the heartbeat interval, and `outbox` publishes a serialized record.
-public LoadAgent(ClusterId cluster, NodeId node, Duration interval, BiConsumer<Topic, byte[]> outbox) {
+    public LoadAgent(ClusterId cluster, NodeId node, Duration interval, BiConsumer<Topic, byte[]> outbox) {
         String installation = UUID.randomUUID().toString();
         String host = "n" + node + "." + cluster + ".invalid";
         this.cluster = cluster;
         this.node = node;
         this.upstream = node.equals(FIRST_PRIMARY) ? null : FIRST_PRIMARY;
-this.interval = interval;
-this.outbox = outbox;
+        this.interval = interval;
+        this.outbox = outbox;
         this.role = upstream == null ? Role.PRIMARY : Role.STANDBY;
         this.boot = new Boot(installation, 1, "8d1f2a3b").written();
         this.profile = new NodeProfile(
@@ -108,11 +112,17 @@ this.outbox = outbox;
     }
 
     /// Returns the view of the healthy cluster that new `agents` form.
-public static ClusterView firstView(List<LoadAgent> agents) {
-return new ClusterView(agents.getFirst().cluster, FIRST_VIEW, new ClusterView.Reign(FIRST_TERM, FIRST_PRIMARY, SYSTEM, new Timeline(1)), new Phase.Steady(),
-agents.stream().map(agent -> new ClusterView.Member(agent.node, agent.profile, true, agent.upstream)).toList(),
-ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
-}
+    public static ClusterView firstView(List<LoadAgent> agents) {
+        return new ClusterView(
+                agents.getFirst().cluster,
+                FIRST_VIEW,
+                new ClusterView.Reign(FIRST_TERM, FIRST_PRIMARY, SYSTEM, new Timeline(1)),
+                new Phase.Steady(),
+                agents.stream()
+                        .map(agent -> new ClusterView.Member(agent.node, agent.profile, true, agent.upstream))
+                        .toList(),
+                ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
+    }
 
     boolean isWritable() {
         return state == ServerState.RUNNING && role == Role.PRIMARY;
@@ -160,8 +170,7 @@ ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
         return new Heartbeat(
                 cluster,
                 node,
-                new Heartbeat.Beat(
-                        boot, sequence, interval.toMillis() * (skips && upstream != null ? 2 : 1)),
+                new Heartbeat.Beat(boot, sequence, interval.toMillis() * (skips && upstream != null ? 2 : 1)),
                 new Heartbeat.Standing(term, promised, fenced, view),
                 new Heartbeat.Server(state, running ? role : null, SYSTEM, wal, running ? replication : null));
     }
@@ -199,7 +208,9 @@ ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
         upstream = null;
         template = null;
         if (state == ServerState.RUNNING) {
-            send(Topic.HEARTBEATS, FreezeAnswer.promised(cluster, node, next, new FreezeAnswer.Position(timeline, end, end)));
+            send(
+                    Topic.HEARTBEATS,
+                    FreezeAnswer.promised(cluster, node, next, new FreezeAnswer.Position(timeline, end, end)));
         } else {
             heartbeat();
         }
@@ -207,7 +218,8 @@ ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
 
     void claim(Term claimed) {
         PrimaryPosition position = isWritable() ? new PrimaryPosition(term, timeline, end) : null;
-        send(Topic.DECISIONS,
+        send(
+                Topic.DECISIONS,
                 new Decision.Claim(
                         cluster, view, claimed, node, UUID.randomUUID().toString(), position));
     }
@@ -236,10 +248,13 @@ ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), false, 2)));
         heartbeat();
     }
 
-    private void send(Topic topic, Object value) { outbox.accept(topic, JsonCodec.write(value)); }
+    private void send(Topic topic, Object value) {
+        outbox.accept(topic, JsonCodec.write(value));
+    }
 
-public void emit(EventKind kind) {
-        send(Topic.EVENTS,
+    public void emit(EventKind kind) {
+        send(
+                Topic.EVENTS,
                 new ClusterEvent(
                         UUID.randomUUID().toString(),
                         Instant.now(),

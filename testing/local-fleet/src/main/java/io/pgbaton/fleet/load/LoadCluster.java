@@ -1,16 +1,14 @@
 package io.pgbaton.fleet.load;
-import io.pgbaton.contracts.json.JsonCodec;
 
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.credentials.signing.RecordSigner;
 import io.pgbaton.fleet.FleetException;
@@ -31,7 +29,6 @@ final class LoadCluster {
     private static final int BEATS_PER_DESCRIPTION = 20;
     private static final long WAL_PER_BEAT = 8192;
     private static final long BEATS_PER_POSITION_CLAIM = PrimaryPosition.PRECISION_BYTES / WAL_PER_BEAT;
-    
 
     private final LoadProducer kafka;
     private final NodeId inFailingZone;
@@ -58,9 +55,9 @@ final class LoadCluster {
         for (int each = 1; each <= NODES; each++) {
             NodeId node = new NodeId(each);
             RecordSigner signer = signers.agent(id, node);
-agents.add(new LoadAgent(id, node, HEARTBEAT, (topic, value) -> kafka.publish(signer, topic, id, value)));
-}
-this.view = LoadAgent.firstView(agents);
+            agents.add(new LoadAgent(id, node, HEARTBEAT, (topic, value) -> kafka.publish(signer, topic, id, value)));
+        }
+        this.view = LoadAgent.firstView(agents);
     }
 
     synchronized ClusterId id() {
@@ -73,7 +70,8 @@ this.view = LoadAgent.firstView(agents);
                 service,
                 Topic.DECISIONS,
                 id(),
-                JsonCodec.write(new Decision.ViewChanged(view, view.version() - 1, Reason.VIEW_REPEATED, "Simulated cluster")));
+                JsonCodec.write(
+                        new Decision.ViewChanged(view, view.version() - 1, Reason.VIEW_REPEATED, "Simulated cluster")));
         kafka.publish(service, Topic.VIEWS, id(), JsonCodec.write(view));
     }
 

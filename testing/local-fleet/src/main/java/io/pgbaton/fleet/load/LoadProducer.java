@@ -2,8 +2,6 @@ package io.pgbaton.fleet.load;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.contracts.report.Report;
 import io.pgbaton.credentials.signing.RecordSigner;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,12 +45,16 @@ final class LoadProducer implements AutoCloseable {
     }
 
     void publish(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
-if (topic != Topic.HEARTBEATS) { signing.execute(() -> send(signer, topic, cluster, value)); }
-else if (unacknowledged.get() < MAX_UNACKNOWLEDGED) { send(signer, topic, cluster, value); }
-else { dropped.incrementAndGet(); }
-}
+        if (topic != Topic.HEARTBEATS) {
+            signing.execute(() -> send(signer, topic, cluster, value));
+        } else if (unacknowledged.get() < MAX_UNACKNOWLEDGED) {
+            send(signer, topic, cluster, value);
+        } else {
+            dropped.incrementAndGet();
+        }
+    }
 
-private void send(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
+    private void send(RecordSigner signer, Topic topic, ClusterId cluster, byte[] value) {
         ProducerRecord<byte[], byte[]> record =
                 new ProducerRecord<>(topic.topicName(), cluster.name().getBytes(StandardCharsets.UTF_8), value);
         record.headers().add(RecordSigner.HEADER, signer.sign(record.topic(), null, record.key(), record.value()));

@@ -8,14 +8,10 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.ProcessUsage;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// Measures the write outage and the agent start time of the fleet's real cluster.
 public record RealClusterProbe(Fleet fleet, FailoverApi service) {
@@ -66,13 +62,12 @@ public record RealClusterProbe(Fleet fleet, FailoverApi service) {
                 .orElseThrow();
         long before = fleet.host(standby).agentStarts();
         fleet.host(standby).kill(FaultTarget.AGENT);
-        Duration start = LoadWaits.await("the agent to start", () -> fleet.host(standby).agentStarts() > before);
+        Duration start =
+                LoadWaits.await("the agent to start", () -> fleet.host(standby).agentStarts() > before);
         cpuSeconds.accept(
                 ProcessUsage.of(fleet.host(standby).agent().orElseThrow()).cpuSeconds());
         // the guard delays the restart of an agent that ran for less than ten seconds
         LoadWaits.pause(Duration.ofSeconds(11).minus(start));
         return start.toMillis();
     }
-
-    
 }

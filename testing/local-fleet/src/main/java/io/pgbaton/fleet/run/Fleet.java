@@ -14,14 +14,10 @@ import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.SandboxDataDirectory;
 import io.pgbaton.fleet.process.DaemonCommand;
-import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
-import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /// A fleet on this machine: its plan, and access to its components.
@@ -159,13 +155,8 @@ public final class Fleet {
 
     /// Copies all log files to `target` for diagnosis.
     public void copyLogs(Path target) {
-        TestDirectories.create(target);
-        ExternalCommand.run(
-                Duration.ofMinutes(1),
-                List.of(
-                        "sh",
-                        "-ec",
-                        "cd '" + folder.root() + "'; find . -name '*.log' -exec cp --parents {} '" + target + "' \\;"));
+
+        folder.copyLogs(target);
     }
 
     public Host host(NodePlan node) {

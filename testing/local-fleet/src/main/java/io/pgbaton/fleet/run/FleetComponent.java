@@ -44,13 +44,20 @@ public final class FleetComponent {
         return name;
     }
 
+    /// Kills the component and waits until it has exited, so that [#start] can follow immediately.
     public String kill() {
-        return send(Signal.KILL, "kill -9 ");
+        String description = send(Signal.KILL, "kill -9 ");
+        awaitExit();
+        return description;
     }
 
     /// Shuts the component down cleanly and waits until it has exited.
     public void stop() {
         send(Signal.TERM, "kill ");
+        awaitExit();
+    }
+
+    private void awaitExit() {
         if (!Deadline.in(STOP_TIMEOUT).await(() -> processes().isEmpty())) {
             throw new FleetException(name + " did not shut down within " + STOP_TIMEOUT.toSeconds() + " s");
         }

@@ -1,6 +1,4 @@
 package io.pgbaton.fleet.run;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.NodePlan;
@@ -10,6 +8,7 @@ import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The processes of one node's simulated host: the guard, the agent, the server and their children.
 public final class Host {
@@ -72,13 +72,16 @@ public final class Host {
     }
 
     /// Returns how many agents have started on this host and read the decision log.
-public long agentStarts() {
-try (Stream<String> log = Files.lines(fleet.folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
-return log.filter(line -> line.contains("Caught up with the decision log")).count();
-} catch (IOException e) { throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e); }
-}
+    public long agentStarts() {
+        try (Stream<String> log = Files.lines(fleet.folder().agentLog(node), StandardCharsets.ISO_8859_1)) {
+            return log.filter(line -> line.contains("Caught up with the decision log"))
+                    .count();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the agent log of " + node.label(), e);
+        }
+    }
 
-public boolean isServerRunning() {
+    public boolean isServerRunning() {
         return server().postmaster().isPresent();
     }
 

@@ -53,7 +53,7 @@ final class DemoCommand implements Callable<Integer> {
         Fleet fleet = choice.fleet();
         ConsoleOutput standard = ConsoleOutput.standard();
         ConsoleOutput console = json ? standard.stderr() : standard;
-        Demo demo = new Demo(fleet, fleet.plan().clusters().getFirst(), failure -> printTimeline(failure, console));
+        Demo demo = new Demo(fleet, failure -> printTimeline(failure, console));
         DemoReport report = demo.run(
                 Math.max(1, rounds), historyDown ? Demo.HistoryDatabase.STOPPED : Demo.HistoryDatabase.RUNNING);
         if (json) {

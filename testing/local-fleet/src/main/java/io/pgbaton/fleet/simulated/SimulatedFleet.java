@@ -1,13 +1,12 @@
 package io.pgbaton.fleet.simulated;
-import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.EventKind;
-import io.pgbaton.fleet.load.LoadAgent;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.fleet.load.LoadAgent;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class SimulatedFleet implements AutoCloseable {
 
     private static final int NODES = 3;
-private static final long WAL_PER_SECOND = 0x1_0000;
-private static final int SLICES = 50;
+    private static final long WAL_PER_SECOND = 0x1_0000;
+    private static final int SLICES = 50;
     private static final int DESCRIBE_SECONDS = 10;
     private static final int CLUSTERS_PER_EVENT = 1_000;
     private static final Duration SLICE = Duration.ofSeconds(1).dividedBy(SLICES);
@@ -40,14 +39,11 @@ private static final int SLICES = 50;
     private final AtomicLong failed = new AtomicLong();
     private final Thread publisher =
             Thread.ofPlatform().name("simulated-fleet").daemon().unstarted(this::publish);
-    
 
     private volatile boolean closed;
 
     public SimulatedFleet(String bootstrapServers, int clusters) {
-        this.clusters = IntStream.range(0, clusters)
-                .mapToObj(this::agentsOf)
-                .toList();
+        this.clusters = IntStream.range(0, clusters).mapToObj(this::agentsOf).toList();
         this.producer = new KafkaProducer<>(
                 Map.of(
                         ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
@@ -74,7 +70,7 @@ private static final int SLICES = 50;
     }
 
     /// Returns the number of standby heartbeats sent. Each yields one history row. Kafka has stored all of them
-/// after `close`, unless a send has [failed][#failed].
+    /// after `close`, unless a send has [failed][#failed].
     public long standbyHeartbeats() {
         return standbyHeartbeats.get();
     }
@@ -96,7 +92,9 @@ private static final int SLICES = 50;
     }
 
     private void publish() {
-        clusters.stream().map(LoadAgent::firstView).forEach(view -> send(Topic.VIEWS, view.cluster(), JsonCodec.write(view)));
+        clusters.stream()
+                .map(LoadAgent::firstView)
+                .forEach(view -> send(Topic.VIEWS, view.cluster(), JsonCodec.write(view)));
         long begin = System.nanoTime();
         for (long slice = 0; !closed; slice++) {
             long early = begin + slice * SLICE.toNanos() - System.nanoTime();
@@ -111,28 +109,34 @@ private static final int SLICES = 50;
     }
 
     private List<LoadAgent> agentsOf(int number) {
-ClusterId id = new ClusterId("cluster-%05d".formatted(number));
-return IntStream.rangeClosed(1, NODES).mapToObj(node -> new LoadAgent(id, new NodeId(node), Duration.ofSeconds(1), (topic, value) -> send(topic, id, value))).toList();
-}
+        ClusterId id = new ClusterId("cluster-%05d".formatted(number));
+        return IntStream.rangeClosed(1, NODES)
+                .mapToObj(node -> new LoadAgent(
+                        id, new NodeId(node), Duration.ofSeconds(1), (topic, value) -> send(topic, id, value)))
+                .toList();
+    }
 
-private void publish(List<LoadAgent> agents, int number, long second) {
-for (LoadAgent agent : agents) {
-if ((number / SLICES + second) % DESCRIBE_SECONDS == 0) { agent.describe(); }
-agent.advanceTo(0x1000_0000L + second * WAL_PER_SECOND);
-agent.tick(second, false);
-}
-standbyHeartbeats.addAndGet(NODES - 1);
-if ((number + second) % CLUSTERS_PER_EVENT == 0) { agents.get(1).emit(EventKind.SERVER_UP); }
-}
+    private void publish(List<LoadAgent> agents, int number, long second) {
+        for (LoadAgent agent : agents) {
+            if ((number / SLICES + second) % DESCRIBE_SECONDS == 0) {
+                agent.describe();
+            }
+            agent.advanceTo(0x1000_0000L + second * WAL_PER_SECOND);
+            agent.tick(second, false);
+        }
+        standbyHeartbeats.addAndGet(NODES - 1);
+        if ((number + second) % CLUSTERS_PER_EVENT == 0) {
+            agents.get(1).emit(EventKind.SERVER_UP);
+        }
+    }
 
-private void send(Topic topic, ClusterId cluster, byte[] value) {
+    private void send(Topic topic, ClusterId cluster, byte[] value) {
 
         byte[] key = cluster.name().getBytes(StandardCharsets.UTF_8);
-        Future<?> _ =
-                producer.send(new ProducerRecord<>(topic.topicName(), key, value), (_, failure) -> {
-                    if (failure != null) {
-                        failed.incrementAndGet();
-                    }
-                });
+        Future<?> _ = producer.send(new ProducerRecord<>(topic.topicName(), key, value), (_, failure) -> {
+            if (failure != null) {
+                failed.incrementAndGet();
+            }
+        });
     }
 }

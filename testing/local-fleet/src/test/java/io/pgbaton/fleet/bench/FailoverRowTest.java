@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.chaos.ClientImpact;
 import io.pgbaton.fleet.chaos.ScenarioResult;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
+import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class FailoverRowTest {
                 .distinct()
                 .toList();
 
-        assertThat(ChaosSuite.named(scenarios)).hasSameSizeAs(scenarios);
+        assertThat(ScenarioCatalog.named(scenarios)).hasSameSizeAs(scenarios);
     }
 
     private static ScenarioResult outcome(long gap, long conflicts, long lost, String... late) {

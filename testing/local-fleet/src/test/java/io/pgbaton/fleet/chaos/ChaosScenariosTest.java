@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.chaos.scenario.ChaosSuite;
-import io.pgbaton.fleet.chaos.scenario.OutageScenario;
-import io.pgbaton.fleet.chaos.scenario.OutageSuite;
-import io.pgbaton.fleet.chaos.security.SecurityScenario;
-import io.pgbaton.fleet.chaos.security.SecuritySuite;
+import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tests scenario names and the evaluation of expectations.
@@ -23,12 +18,7 @@ class ChaosScenariosTest {
 
     @Test
     void namesAreUnique() {
-        assertThat(Stream.concat(
-                        Stream.concat(
-                                ChaosSuite.scenarios().stream().map(Scenario::name),
-                                OutageSuite.scenarios().stream().map(OutageScenario::name)),
-                        SecuritySuite.scenarios().stream().map(SecurityScenario::name)))
-                .doesNotHaveDuplicates();
+        assertThat(ScenarioCatalog.all().stream().map(Scenario::name)).doesNotHaveDuplicates();
     }
 
     /// Numbers 24 and 25 are not host faults.
@@ -39,18 +29,18 @@ class ChaosScenariosTest {
                 .boxed()
                 .toList();
 
-        assertThat(ChaosSuite.scenarios().stream().map(Scenario::number)).containsAll(expected);
+        assertThat(ScenarioCatalog.all().stream().map(Scenario::number)).containsAll(expected);
     }
 
     @Test
     void rejectsUnknownScenarioAndListsValidNames() {
-        assertThatThrownBy(() -> ChaosSuite.named(List.of("earthquake")))
+        assertThatThrownBy(() -> ScenarioCatalog.named(List.of("earthquake")))
                 .isInstanceOf(FleetException.class)
                 .hasMessageContaining("earthquake")
                 .hasMessageContaining("host-gone");
-        assertThat(ChaosSuite.named(List.of("host-gone")).stream().map(Scenario::number))
+        assertThat(ScenarioCatalog.named(List.of("host-gone")).stream().map(Scenario::number))
                 .containsExactly(2);
-        assertThat(ChaosSuite.named(List.of())).hasSameSizeAs(ChaosSuite.scenarios());
+        assertThat(ScenarioCatalog.named(List.of())).hasSameSizeAs(ScenarioCatalog.all());
     }
 
     @Test

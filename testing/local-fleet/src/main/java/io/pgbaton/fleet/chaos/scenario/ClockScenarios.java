@@ -28,7 +28,7 @@ final class ClockScenarios {
                         testbed -> {
                             jumpInTurn(testbed, HOUR);
                             jumpInTurn(testbed, HOUR.negated());
-                            testbed.resetClocks();
+                            testbed.hosts().resetClocks();
                             hold(testbed);
                         }),
                 new Scenario(
@@ -37,11 +37,13 @@ final class ClockScenarios {
                         "the clocks of servers, brokers and services are hours apart, and the postmaster is killed",
                         Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)),
                         testbed -> {
-                            testbed.clock(testbed.netHost(testbed.primary())).jump(HOUR.negated());
+                            testbed.hosts()
+                                    .clock(testbed.netHost(testbed.primary()))
+                                    .jump(HOUR.negated());
                             testbed.brokerHosts()
-                                    .forEach(host -> testbed.clock(host).jump(HOUR));
+                                    .forEach(host -> testbed.hosts().clock(host).jump(HOUR));
                             testbed.serviceHosts()
-                                    .forEach(host -> testbed.clock(host).jump(HOUR.multipliedBy(-3)));
+                                    .forEach(host -> testbed.hosts().clock(host).jump(HOUR.multipliedBy(-3)));
                             hold(testbed);
                             testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                             testbed.awaitSuccessorOf(testbed.primary());
@@ -55,7 +57,7 @@ final class ClockScenarios {
         Stream.of(nodes, testbed.brokerHosts().stream(), testbed.serviceHosts().stream())
                 .flatMap(hosts -> hosts)
                 .forEach(host -> {
-                    testbed.clock(host).jump(offset);
+                    testbed.hosts().clock(host).jump(offset);
                     hold(testbed);
                 });
     }

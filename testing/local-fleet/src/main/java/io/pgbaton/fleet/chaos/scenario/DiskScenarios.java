@@ -24,10 +24,10 @@ final class DiskScenarios {
                         "the primary's disk has no space left for WAL",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
-                            testbed.disk().fill();
+                            testbed.hosts().disk(testbed.primary()).fill();
                             exhaustWalSpace(testbed);
                             testbed.awaitSuccessorOf(testbed.primary());
-                            testbed.disk().empty();
+                            testbed.hosts().disk(testbed.primary()).empty();
                         }),
                 new Scenario(
                         6,
@@ -35,12 +35,12 @@ final class DiskScenarios {
                         "the primary's file system becomes read-only",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
                         testbed -> {
-                            testbed.disk().turnReadOnly();
+                            testbed.hosts().disk(testbed.primary()).turnReadOnly();
                             try {
                                 testbed.awaitSuccessorOf(testbed.primary());
                             } finally {
                                 testbed.powerOff(testbed.primary());
-                                testbed.disk().repair();
+                                testbed.hosts().disk(testbed.primary()).repair();
                             }
                         }));
     }
@@ -50,7 +50,7 @@ final class DiskScenarios {
         for (int segment = 0; segment < MAX_SEGMENTS; segment++) {
             try {
                 testbed.fleet().servers().execute(testbed.primary(), Secrets.APP, List.of("SELECT pg_switch_wal()"));
-                testbed.hold(Duration.ofMillis(50), Duration.ofMillis(50));
+                testbed.hold(Duration.ofMillis(50));
             } catch (FleetException e) {
                 // The disk is full.
                 return;

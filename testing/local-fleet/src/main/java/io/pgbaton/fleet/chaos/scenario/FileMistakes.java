@@ -1,6 +1,9 @@
 package io.pgbaton.fleet.chaos.scenario;
 
+import static io.pgbaton.fleet.chaos.scenario.MistakeScenarios.mistake;
+
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.StopMode;
 import java.nio.file.Path;
@@ -15,9 +18,9 @@ final class FileMistakes {
 
     private FileMistakes() {}
 
-    static List<Mistake> all() {
+    static List<Scenario> all() {
         return List.of(
-                new Mistake(
+                mistake(
                         "hba-refuses",
                         "the primary's pg_hba.conf rejects all connections, which breaks replication",
                         Expectation.noFailover(Duration.ZERO),
@@ -30,7 +33,7 @@ final class FileMistakes {
                             operator.editor().restore(hba(operator));
                             operator.reload(operator.primary());
                         }),
-                new Mistake(
+                mistake(
                         "settings-garbled",
                         "a manual edit leaves a syntax error in a standby's postgresql.auto.conf",
                         Expectation.noFailover(Duration.ZERO),
@@ -40,13 +43,13 @@ final class FileMistakes {
                             operator.stop(operator.standby(), StopMode.IMMEDIATE);
                         },
                         operator -> operator.editor().restore(operator.autoConf(operator.standby()))),
-                new Mistake(
+                mistake(
                         "agent-conf-garbled",
                         "a standby's agent.conf is made invalid, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> corruptAgentConf(operator, operator.standby()),
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.standby()))),
-                new Mistake(
+                mistake(
                         "primary-agent-conf-garbled",
                         "the primary's agent.conf is made invalid, and its agent crashes",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO),
@@ -55,7 +58,7 @@ final class FileMistakes {
                             operator.testbed().awaitSuccessorOf(operator.primary());
                         },
                         operator -> operator.editor().restore(operator.folder().agentConf(operator.primary()))),
-                new Mistake(
+                mistake(
                         "data-moved",
                         "a standby's data directory is moved",
                         Expectation.noFailover(Duration.ZERO),
@@ -64,7 +67,7 @@ final class FileMistakes {
                         },
                         operator -> operator.editor()
                                 .move(movedDataDirectory(operator), operator.data(operator.standby()))),
-                new Mistake(
+                mistake(
                         "data-opened",
                         "a standby's data directory is made world-readable, which PostgreSQL rejects",
                         Expectation.noFailover(Duration.ZERO),
@@ -73,7 +76,7 @@ final class FileMistakes {
                             operator.stop(operator.standby(), StopMode.IMMEDIATE);
                         },
                         operator -> operator.editor().chmod(operator.data(operator.standby()), "rwx------")),
-                new Mistake(
+                mistake(
                         "log-removed",
                         "a standby's pg_wal is emptied to free disk space",
                         Expectation.noFailover(Duration.ZERO),
@@ -83,7 +86,7 @@ final class FileMistakes {
                                             operator.data(operator.standby()).resolve("pg_wal"));
                             operator.stop(operator.standby(), StopMode.IMMEDIATE);
                         }),
-                new Mistake(
+                mistake(
                         "state-removed",
                         "the state files of a standby's agent are deleted, and then the primary crashes",
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),

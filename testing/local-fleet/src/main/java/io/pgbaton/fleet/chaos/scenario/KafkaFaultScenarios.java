@@ -2,23 +2,17 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.fleet.chaos.Expectation;
-import io.pgbaton.fleet.chaos.KafkaFaults;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Scenarios in which Kafka or the failover service crashes, freezes or receives bad records.
 final class KafkaFaultScenarios {
@@ -65,12 +59,9 @@ final class KafkaFaultScenarios {
                         Expectation.failover(Expectation.Loss.NONE, Duration.ZERO),
                         testbed -> {
                             FleetComponent service = service(testbed);
-                            testbed.kafka()
-                                    .awaitPhase(
-                                            Phase.Freezing.class,
-                                            () -> testbed.host(testbed.primary())
-                                                    .kill(FaultTarget.POSTMASTER));
+                            stallElection(testbed);
                             service.hang();
+                            testbed.partitions().heal();
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
                             testbed.requireNoSuccessor();
                             service.resume();
@@ -139,9 +130,8 @@ final class KafkaFaultScenarios {
     private static Scenario broker(int number, String name, String title, boolean freeze) {
         return new Scenario(
                 number, name, title, Expectation.failover(Expectation.Loss.NONE, Duration.ofSeconds(30)), testbed -> {
-                    KafkaFaults kafka = testbed.kafka();
                     FleetComponent leader =
-                            testbed.component(Fleet.brokerName(kafka.leaderOfDecisions(kafka.partitionOfDecisions())));
+                            testbed.component(Fleet.brokerName(testbed.kafka().leadingBroker()));
                     testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                     if (freeze) {
                         leader.hang();
@@ -248,8 +238,6 @@ final class KafkaFaultScenarios {
                 () -> testbed.host(node).agentStarts() > times));
         testbed.hold(Duration.ofSeconds(30), SETTLE_TIME);
     }
-
-    
 
     /// An agent that starts with an empty decision log must request the view before it can take over (rule O5).
     private static void loseDecisionLog(Testbed testbed) {

@@ -3,6 +3,9 @@ package io.pgbaton.fleet.chaos.scenario;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.FleetNeed;
+import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.demo.HistoryAudit;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
@@ -34,91 +37,91 @@ final class KafkaOutageScenarios {
 
     private KafkaOutageScenarios() {}
 
-    static List<OutageScenario> all() {
+    static List<Scenario> all() {
         return List.of(
-                new OutageScenario(
-                        "broker-frozen", "one broker is frozen for 20 s", KafkaOutageScenarios::freezeBroker),
-                new OutageScenario(
+                new Scenario("broker-frozen", "one broker is frozen for 20 s", KafkaOutageScenarios::freezeBroker),
+                new Scenario(
                         "rolling-broker-restart",
                         "the brokers restart one by one",
                         KafkaOutageScenarios::restartBrokers),
-                new OutageScenario("kafka-down", "all brokers are down for 2 minutes", KafkaOutageScenarios::stopKafka),
-                new OutageScenario(
-                        "kafka-data-lost",
-                        "Kafka loses its data, then the primary crashes",
-                        OutageScenario.Needs.MONITOR,
-                        run -> loseData(run, List.of())),
-                new OutageScenario(
-                        "kafka-data-lost-restart",
-                        "Kafka loses its data and the failover services restart, then the primary crashes",
-                        OutageScenario.Needs.MONITOR,
-                        run -> loseData(run, run.testbed().failovers())));
+                new Scenario("kafka-down", "all brokers are down for 2 minutes", KafkaOutageScenarios::stopKafka),
+                new Scenario(
+                                "kafka-data-lost",
+                                "Kafka loses its data, then the primary crashes",
+                                testbed -> loseData(testbed, List.of()))
+                        .needing(FleetNeed.MONITOR),
+                new Scenario(
+                                "kafka-data-lost-restart",
+                                "Kafka loses its data and the failover services restart, then the primary crashes",
+                                testbed -> loseData(testbed, testbed.failovers()))
+                        .needing(FleetNeed.MONITOR));
     }
 
-    private static void freezeBroker(OutageRun run) {
-        FleetComponent broker = run.testbed().component(Fleet.brokerName(run.leadingBroker()));
+    private static void freezeBroker(Testbed testbed) {
+        FleetComponent broker =
+                testbed.component(Fleet.brokerName(testbed.kafka().leadingBroker()));
         broker.hang();
-        run.hold(Duration.ofSeconds(20));
+        testbed.hold(Duration.ofSeconds(20));
         broker.resume();
-        run.hold(LEASE);
-        run.awaitKafkaLeases();
+        testbed.hold(LEASE);
+        testbed.awaitKafkaLeases();
     }
 
-    private static void restartBrokers(OutageRun run) {
-        for (FleetComponent broker : run.testbed().brokers()) {
+    private static void restartBrokers(Testbed testbed) {
+        for (FleetComponent broker : testbed.brokers()) {
             broker.stop();
-            run.testbed().startBrokers();
-            run.poll(broker.name() + " to be in sync", run.kafka()::isFullyReplicated);
+            testbed.startBrokers();
+            testbed.poll(broker.name() + " to be in sync", testbed.kafkaOperator()::isFullyReplicated);
         }
-        run.awaitKafkaLeases();
+        testbed.awaitKafkaLeases();
     }
 
-    private static void stopKafka(OutageRun run) {
-        run.kill(run.testbed().brokerHosts());
-        run.testbed().hold(Duration.ofMinutes(2), SHORT_OUTAGE);
-        run.testbed().startBrokers();
-        run.awaitKafkaLeases();
+    private static void stopKafka(Testbed testbed) {
+        testbed.hosts().kill(testbed.brokerHosts());
+        testbed.hold(Duration.ofMinutes(2), SHORT_OUTAGE);
+        testbed.startBrokers();
+        testbed.awaitKafkaLeases();
     }
 
-    private static void loseData(OutageRun run, List<FleetComponent> restartedServices) {
-        String paused = run.replicated().getLast().name();
-        Map<String, ClusterView> before = labelAndPause(run, paused);
-        try (Cleanup _ = () -> run.failover().submit(paused, new Request.Resume())) {
+    private static void loseData(Testbed testbed, List<FleetComponent> restartedServices) {
+        String paused = testbed.replicated().getLast().name();
+        Map<String, ClusterView> before = labelAndPause(testbed, paused);
+        try (Cleanup _ = () -> testbed.failover().submit(paused, new Request.Resume())) {
             restartedServices.forEach(FleetComponent::kill);
-            run.kill(run.testbed().brokerHosts());
-            run.kafka().deleteData();
-            run.testbed().startBrokers();
-            run.poll("the ACLs to be restored", run.kafka()::applyAcls);
+            testbed.hosts().kill(testbed.brokerHosts());
+            testbed.kafkaOperator().deleteData();
+            testbed.startBrokers();
+            testbed.poll("the ACLs to be restored", testbed.kafkaOperator()::applyAcls);
             long begin = System.nanoTime();
             restartedServices.forEach(FleetComponent::start);
-            try (LoggedViews log = new LoggedViews(run.fleet())) {
-                run.poll("the new decision log to have every cluster's term, primary, labels and pause", () -> {
+            try (LoggedViews log = new LoggedViews(testbed.fleet())) {
+                testbed.poll("the new decision log to have every cluster's term, primary, labels and pause", () -> {
                     Map<String, ClusterView> after = log.poll();
                     return before.entrySet().stream()
                             .allMatch(view -> isRestored(view.getValue(), after.get(view.getKey())));
                 });
-                run.threeNodes().checkDuration("views restored", OutageRun.millisSince(begin), RESTORE_LIMIT);
+                testbed.checkDuration("views restored", Testbed.millisSince(begin), RESTORE_LIMIT);
             }
-            run.awaitHealthy();
-            failOverIntoHistory(run);
+            testbed.rearmFleet();
+            failOverIntoHistory(testbed);
         }
     }
 
     /// Changes the views in ways that only an operator can, and returns them.
-    private static Map<String, ClusterView> labelAndPause(OutageRun run, String paused) {
-        String labeled = run.threeNodes().name();
+    private static Map<String, ClusterView> labelAndPause(Testbed testbed, String paused) {
+        String labeled = testbed.name();
         String value = Long.toString(Clock.systemUTC().millis());
-        run.failover().submit(labeled, new Request.LabelCluster(Map.of(LABEL, value), List.of()));
-        run.failover().submit(paused, new Request.Pause("must survive the loss of Kafka's data", null));
-        run.poll(
+        testbed.failover().submit(labeled, new Request.LabelCluster(Map.of(LABEL, value), List.of()));
+        testbed.failover().submit(paused, new Request.Pause("must survive the loss of Kafka's data", null));
+        testbed.poll(
                 "the label and the pause to appear in the views",
-                () -> value.equals(run.failover().view(labeled).labels().get(LABEL))
-                        && run.failover().view(paused).policy().paused().isPresent());
+                () -> value.equals(testbed.failover().view(labeled).labels().get(LABEL))
+                        && testbed.failover().view(paused).policy().paused().isPresent());
         // lets the agents store the new views
-        run.hold(LEASE);
-        return run.clusters().stream()
+        testbed.hold(LEASE);
+        return testbed.clusters().stream()
                 .collect(Collectors.toMap(
-                        WatchedCluster::name, cluster -> run.failover().view(cluster.name())));
+                        Testbed::name, cluster -> testbed.failover().view(cluster.name())));
     }
 
     private static boolean isRestored(ClusterView before, @Nullable ClusterView after) {
@@ -129,15 +132,14 @@ final class KafkaOutageScenarios {
                 && after.policy().paused().equals(before.policy().paused());
     }
 
-    private static void failOverIntoHistory(OutageRun run) {
-        WatchedCluster cluster = run.threeNodes();
-        HistoryAudit history = new HistoryAudit(run.fleet(), cluster.name());
+    private static void failOverIntoHistory(Testbed testbed) {
+        HistoryAudit history = new HistoryAudit(testbed.fleet(), testbed.name());
         Instant restored = Clock.systemUTC().instant();
-        cluster.expect(Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)));
-        run.fleet().host(cluster.primary()).kill(FaultTarget.POSTMASTER);
-        cluster.testbed().awaitSuccessorOf(cluster.primary());
-        run.poll("the history database to store samples again", () -> history.samplesSince(restored) > 0);
-        run.poll(
+        testbed.expect(Expectation.failover(Expectation.Loss.NONE, LEASE.plusSeconds(1)));
+        testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
+        testbed.awaitSuccessorOf(testbed.primary());
+        testbed.poll("the history database to store samples again", () -> history.samplesSince(restored) > 0);
+        testbed.poll(
                 "the history database to have every event of the new log",
                 () -> history.missing().isEmpty());
     }

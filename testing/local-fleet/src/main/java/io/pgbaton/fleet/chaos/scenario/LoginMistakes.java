@@ -1,6 +1,9 @@
 package io.pgbaton.fleet.chaos.scenario;
 
+import static io.pgbaton.fleet.chaos.scenario.MistakeScenarios.mistake;
+
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,7 +15,7 @@ final class LoginMistakes {
 
     private LoginMistakes() {}
 
-    static List<Mistake> all() {
+    static List<Scenario> all() {
         return List.of(
                 lockedOut("role-locked", "the agents' role is set to NOLOGIN", "NOLOGIN", "LOGIN"),
                 lockedOut(
@@ -20,13 +23,13 @@ final class LoginMistakes {
                         "the connection limit of the agents' role is set to 0",
                         "NOSUPERUSER CONNECTION LIMIT 0",
                         "SUPERUSER CONNECTION LIMIT -1"),
-                new Mistake(
+                mistake(
                         "password-changed",
                         "the password of the agents' role is changed without updating the agents",
                         Expectation.noFailover(Duration.ZERO),
                         operator -> restartAgentsWhileLocked(operator, ROLE + "PASSWORD 'another'", password(operator)),
                         operator -> operator.logins().rescue(password(operator))),
-                new Mistake(
+                mistake(
                         "database-closed",
                         "the agents' database is closed to connections",
                         Expectation.noFailover(Duration.ZERO),
@@ -36,7 +39,7 @@ final class LoginMistakes {
                             operator.logins().reopenDatabase();
                         },
                         operator -> operator.logins().reopenDatabase()),
-                new Mistake(
+                mistake(
                         "connections-used-up",
                         "an application exhausts the primary's connections, and its agent crashes",
                         Expectation.noFailover(Duration.ZERO),
@@ -49,8 +52,8 @@ final class LoginMistakes {
                         operator -> operator.logins().freeConnections()));
     }
 
-    private static Mistake lockedOut(String name, String title, String lock, String unlock) {
-        return new Mistake(
+    private static Scenario lockedOut(String name, String title, String lock, String unlock) {
+        return mistake(
                 name,
                 title,
                 Expectation.noFailover(Duration.ZERO),

@@ -4,63 +4,55 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.access.ServerSnapshot;
+import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /// Turns operator mistakes into scenarios. Each must end with one writable primary, and with every other node
 /// either streaming or explained by an actionable event. No event may be repeated for the same fact. After the
 /// mistake is repaired, the cluster must recover automatically.
-public final class MistakeScenarios {
+final class MistakeScenarios {
 
     /// The group number of these scenarios in the report.
     private static final int NUMBER = 14;
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(200);
-
     private MistakeScenarios() {}
 
-    public static List<Scenario> scenarios() {
-        return Stream.of(
-                        ServerMistakes.all(),
-                        FileMistakes.all(),
-                        SettingMistakes.all(),
-                        LoginMistakes.all(),
-                        KafkaMistakes.all())
-                .flatMap(List::stream)
-                .map(MistakeScenarios::scenario)
-                .toList();
+    /// Creates a mistake from which pgbaton must recover automatically.
+    static Scenario mistake(String name, String title, Expectation expectation, Consumer<OperatorTools> action) {
+        return mistake(name, title, expectation, action, _ -> {});
     }
 
-    private static Scenario scenario(Mistake mistake) {
-        return new Scenario(
-                NUMBER,
-                mistake.name(),
-                mistake.title(),
-                mistake.expectation(),
-                CONNECT_TIMEOUT,
-                testbed -> run(mistake, testbed));
+    /// Creates a mistake with the `repair` that an operator performs after reading the events.
+    static Scenario mistake(
+            String name,
+            String title,
+            Expectation expectation,
+            Consumer<OperatorTools> action,
+            Consumer<OperatorTools> repair) {
+        return new Scenario(NUMBER, name, title, expectation, testbed -> run(testbed, action, repair));
     }
 
-    private static void run(Mistake mistake, Testbed testbed) {
-        try (EventSubscriber subscriber = EventSubscriber.since(
-                testbed.fleet().login().kafka(), testbed.cluster().name())) {
+    private static void run(Testbed testbed, Consumer<OperatorTools> action, Consumer<OperatorTools> repair) {
+        try (EventSubscriber subscriber =
+                EventSubscriber.since(testbed.fleet().login().kafka(), testbed.name())) {
             OperatorTools operator = new OperatorTools(testbed, subscriber);
             try {
-                mistake.action().accept(operator);
-                testbed.await(
+                action.accept(operator);
+                testbed.poll(
                         "one primary, and every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
                 // An event loop becomes visible only after some time.
                 testbed.hold(Duration.ofSeconds(40), Duration.ofSeconds(15));
-                testbed.await(
+                testbed.poll(
                         "one primary to remain, with every other node streaming or named in an event",
                         () -> isSettled(testbed, subscriber));
             } finally {
-                mistake.repair().accept(operator);
+                repair.accept(operator);
             }
             testbed.awaitHealthy();
             testbed.awaitWrites();

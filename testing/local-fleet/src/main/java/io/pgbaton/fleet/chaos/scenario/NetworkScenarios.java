@@ -47,26 +47,27 @@ final class NetworkScenarios {
                         Expectation.atMostOneFailover(),
                         testbed -> {
                             List<NetworkHost> others = new ArrayList<>(testbed.nodeHosts());
-                            others.add(testbed.clientHost());
+                            others.add(testbed.hosts().client());
                             testbed.partitions().between(testbed.netHost(testbed.primary()), others);
                             testbed.hold(Duration.ofSeconds(60), Duration.ofSeconds(10));
                         }),
                 asymmetric("primary-unheard", "all packets from the primary's host are dropped", true),
                 asymmetric("primary-deaf", "all packets to the primary's host are dropped", false),
                 new Scenario(
-                        11,
-                        "slow-and-lossy",
-                        "the network adds 200 ms of latency and loses 10 % of packets",
-                        Expectation.noFailover(Duration.ZERO),
-                        Duration.ofSeconds(4),
-                        testbed -> {
-                            testbed.addLatency(Duration.ofMillis(200));
-                            testbed.partitions().setPacketLoss(10);
-                            testbed.hold(Duration.ofMinutes(5), Duration.ofSeconds(20));
-                            testbed.removeLatency();
-                            testbed.partitions().setPacketLoss(0);
-                            testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(4));
-                        }),
+                                11,
+                                "slow-and-lossy",
+                                "the network adds 200 ms of latency and loses 10 % of packets",
+                                Expectation.noFailover(Duration.ZERO),
+                                testbed -> {
+                                    testbed.hosts().addLatency(testbed.nodeHosts(), Duration.ofMillis(200));
+                                    testbed.hosts().addLatency(testbed.brokerHosts(), Duration.ofMillis(200));
+                                    testbed.partitions().setPacketLoss(10);
+                                    testbed.hold(Duration.ofMinutes(5), Duration.ofSeconds(20));
+                                    testbed.hosts().removeLatency();
+                                    testbed.partitions().setPacketLoss(0);
+                                    testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(4));
+                                })
+                        .withConnectTimeout(Duration.ofSeconds(4)),
                 new Scenario(
                         11,
                         "flapping",
@@ -80,7 +81,7 @@ final class NetworkScenarios {
             NetworkHost primary = testbed.netHost(testbed.primary());
             List<NetworkHost> others = new ArrayList<>(testbed.nodeHosts());
             others.addAll(testbed.brokerHosts());
-            others.add(testbed.clientHost());
+            others.add(testbed.hosts().client());
             if (dropOutgoing) {
                 testbed.partitions().oneWay(primary, others);
             } else {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The tools that an operator has on a cluster's hosts: psql, pg_ctl, kill and pgbaton.
 final class OperatorTools {
@@ -116,9 +117,11 @@ final class OperatorTools {
         testbed.host(node).kill(FaultTarget.AGENT);
     }
 
-    /// Kills the agents in turn, so that at most one is down at a time.
+    /// Kills the agents in turn, so that at most one is down at a time. The primary's agent is first, so
+    /// that its old lease expires before this method returns.
     void killEveryAgentOnce() {
-        for (NodePlan node : testbed.cluster().nodes()) {
+        for (NodePlan node :
+                Stream.concat(Stream.of(primary()), testbed.standbys().stream()).toList()) {
             killAgent(node);
             testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(6));
         }
@@ -126,7 +129,7 @@ final class OperatorTools {
 
     /// Requests a service action for one server and waits for it to succeed.
     void requestServiceAction(NodePlan node, ServiceAction action) {
-        FailoverApi service = new FailoverApi(testbed.fleet().login());
+        FailoverApi service = testbed.failover();
         RequestStatus submitted =
                 service.submit(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
         testbed.await(

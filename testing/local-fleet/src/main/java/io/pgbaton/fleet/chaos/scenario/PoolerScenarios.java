@@ -54,7 +54,7 @@ final class PoolerScenarios {
                         PooledWriter.start(testbed.cluster(), testbed.fleet().servers(), pooler, BUSY)) {
             awaitAllClients(testbed, writer, System.nanoTime());
             // The agent that manages PgBouncer has just restarted, and is still warming up.
-            testbed.hold(Duration.ofSeconds(4), Duration.ofSeconds(4));
+            testbed.hold(Duration.ofSeconds(4));
             testbed.powerOff(testbed.primary());
             long promoted = promotionNanos(testbed, testbed.awaitSuccessorOf(testbed.primary()));
             LongSummaryStatistics resumed = awaitAllClients(testbed, writer, promoted);

@@ -93,7 +93,7 @@ final class RejoinScenarios {
     /// Retries until the request is accepted. The service rejects it until it learns that the data directory is
     /// empty.
     private static void cloneAgain(Testbed testbed, NodePlan standby) {
-        FailoverApi service = new FailoverApi(testbed.fleet().login());
+        FailoverApi service = testbed.failover();
         testbed.await("the request to clone " + standby.label() + " to be accepted", () -> {
             RequestStatus submitted =
                     service.submit(standby.cluster(), new Request.CloneStandby(new NodeId(standby.number())));

@@ -80,8 +80,7 @@ final class ServerScenarios {
                         27,
                         "candidate-gone",
                         "the candidate's host loses power during its promotion",
-                        new Expectation(
-                                Expectation.Handovers.ANY, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO),
+                        Expectation.anyPrimary(Expectation.Loss.UNRECEIVED),
                         ServerScenarios::loseCandidate));
     }
 
@@ -122,10 +121,10 @@ final class ServerScenarios {
                 .orElse(testbed.standbys().getFirst());
         testbed.powerOff(candidate);
         // if the promotion completed first, the last node takes over in a second failover
-        FailoverApi failover = new FailoverApi(testbed.fleet().login());
+        FailoverApi failover = testbed.failover();
         testbed.await(
                 "writes on the last node",
-                () -> failover.acknowledge(testbed.cluster().name())
+                () -> failover.acknowledge(testbed.name())
                         && testbed.standbys().stream()
                                 .anyMatch(node -> !node.equals(candidate) && testbed.hasRecentWrites(node)));
         testbed.awaitWrites();

@@ -1,6 +1,9 @@
 package io.pgbaton.fleet.chaos.scenario;
 
+import static io.pgbaton.fleet.chaos.scenario.MistakeScenarios.mistake;
+
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.postgres.StopMode;
 import java.time.Duration;
@@ -11,9 +14,9 @@ final class SettingMistakes {
 
     private SettingMistakes() {}
 
-    static List<Mistake> all() {
+    static List<Scenario> all() {
         return List.of(
-                new Mistake(
+                mistake(
                         "follows-itself",
                         "a standby is configured to stream from itself",
                         Expectation.noFailover(Duration.ZERO),
@@ -40,7 +43,7 @@ final class SettingMistakes {
                         "library-missing",
                         "a standby preloads a library that is not installed",
                         "shared_preload_libraries = 'pg_no_such_library'"),
-                new Mistake(
+                mistake(
                         "wal-level-minimal",
                         "the primary is restarted with wal_level = minimal",
                         Expectation.atMostOneFailover(),
@@ -49,7 +52,7 @@ final class SettingMistakes {
                             operator.restart(operator.primary());
                         },
                         operator -> operator.editor().unset(operator.autoConf(operator.primary()), "wal_level")),
-                new Mistake(
+                mistake(
                         "synchronous-to-nobody",
                         "commits on the primary wait for a synchronous standby that does not exist",
                         Expectation.noFailover(Duration.ZERO),
@@ -69,9 +72,9 @@ final class SettingMistakes {
     }
 
     /// Applies a setting that requires a restart to a standby, and stops the server so that its agent restarts it.
-    private static Mistake atNextStart(String name, String title, String setting) {
+    private static Scenario atNextStart(String name, String title, String setting) {
         String parameter = setting.substring(0, setting.indexOf(' '));
-        return new Mistake(
+        return mistake(
                 name,
                 title,
                 Expectation.noFailover(Duration.ZERO),

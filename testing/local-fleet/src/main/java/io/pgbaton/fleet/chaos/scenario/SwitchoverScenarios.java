@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// Scenarios in which one step of a switchover requested on the CLI fails. In every case, one primary must accept
 /// writes before the fault is removed, and the CLI must report the actual outcome: success if another node is
 /// primary, and failure with a reason if the primary is unchanged.
-public final class SwitchoverScenarios {
+final class SwitchoverScenarios {
 
     /// Covers the slowest shutdown of a primary, the remaining steps, and the restart of a single failover service.
     private static final Duration MAX_GAP = Duration.ofSeconds(20);
@@ -32,15 +32,15 @@ public final class SwitchoverScenarios {
     private static final Duration CLI_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration RESTART_DELAY = Duration.ofSeconds(2);
-    private static final int DONE = 0;
-    private static final int FAILED = 18;
-    private static final int INCOMPLETE = 22;
+    private static final String ROLLED_BACK = "exit 18: .*primary.*";
+    private static final String COMPLETED =
+            "exit (0: done in .*: n\\d is primary of orders, .*|22: .* is primary now: .*)";
 
     private SwitchoverScenarios() {}
 
-    /// Returns the scenarios in the order of the steps that they interrupt.
-    public static List<Scenario> all() {
-        return Stream.of(withPooler(), whileStopping(), whileElecting(), whilePromoting(), afterwards())
+    /// Returns the scenarios without PgBouncer, in the order of the steps that they interrupt.
+    static List<Scenario> all() {
+        return Stream.of(whileStopping(), whileElecting(), whilePromoting(), afterwards())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -56,7 +56,10 @@ public final class SwitchoverScenarios {
                                     Statement statement = client.createStatement()) {
                                 client.setAutoCommit(false);
                                 statement.execute("SELECT txid_current()");
-                                checkExitStatus(testbed, startSwitchover(testbed));
+                                String output = checkExitStatus(testbed, startSwitchover(testbed));
+                                testbed.check(
+                                        output.contains("stays primary: the PgBouncer of"),
+                                        "the CLI did not report PgBouncer as the cause");
                                 client.commit();
                             } catch (SQLException e) {
                                 throw new FleetException(
@@ -89,10 +92,11 @@ public final class SwitchoverScenarios {
                         "server-frozen",
                         "the primary's server is frozen",
                         testbed -> testbed.host(testbed.primary()).hang(FaultTarget.POSTGRES)),
-                hostLossAt(
+                faultAt(
                         SwitchoverStep.STOPPING,
                         "host-gone",
                         "the primary's host loses power",
+                        Expectation.failover(Expectation.Loss.UNRECEIVED, MAX_GAP),
                         testbed -> testbed.powerOff(testbed.primary())),
                 hostLossAt(
                         SwitchoverStep.STOPPING,
@@ -136,10 +140,11 @@ public final class SwitchoverScenarios {
                         "target-gone",
                         "the target's host loses power",
                         testbed -> testbed.powerOff(SwitchoverStep.target(testbed))),
-                hostLossAt(
+                faultAt(
                         SwitchoverStep.ELECTING,
                         "old-primary-gone",
                         "the old primary's host loses power",
+                        Expectation.failover(Expectation.Loss.UNRECEIVED, MAX_GAP),
                         testbed -> testbed.powerOff(testbed.primary())),
                 faultAt(
                         SwitchoverStep.ELECTING,
@@ -192,29 +197,31 @@ public final class SwitchoverScenarios {
                 SwitchoverStep.RETURNING,
                 "agent-killed",
                 "the old primary's agent is killed",
+                Expectation.failover(Expectation.Loss.NONE, MAX_GAP),
                 testbed -> testbed.host(testbed.primary()).kill(FaultTarget.AGENT)));
     }
 
     private static Scenario faultAt(SwitchoverStep step, String name, String title, Consumer<Testbed> fault) {
-        return faultAt(step, name, title, Expectation.Loss.NONE, fault);
+        return faultAt(step, name, title, eitherPrimary(Expectation.Loss.NONE), fault);
+    }
+
+    /// The result depends on a race with the fault. The old primary may be chosen if the target is late.
+    private static Expectation eitherPrimary(Expectation.Loss loss) {
+        return new Expectation(Expectation.Handovers.ANY, loss, MAX_GAP, Duration.ZERO);
     }
 
     /// Allows the loss of rows that no standby had received when the host failed.
     private static Scenario hostLossAt(SwitchoverStep step, String name, String title, Consumer<Testbed> fault) {
-        return faultAt(step, name, title, Expectation.Loss.UNRECEIVED, fault);
+        return faultAt(step, name, title, eitherPrimary(Expectation.Loss.UNRECEIVED), fault);
     }
 
     private static Scenario faultAt(
-            SwitchoverStep step, String name, String title, Expectation.Loss loss, Consumer<Testbed> fault) {
-        return scenario(
-                step.name().toLowerCase(Locale.ROOT) + "-" + name,
-                title,
-                new Expectation(Expectation.Handovers.ANY, loss, MAX_GAP, Duration.ZERO),
-                testbed -> {
-                    AtomicReference<CliProcess> cli = new AtomicReference<>();
-                    step.inject(testbed, () -> cli.set(startSwitchover(testbed)), fault);
-                    checkExitStatus(testbed, Objects.requireNonNull(cli.get()));
-                });
+            SwitchoverStep step, String name, String title, Expectation expectation, Consumer<Testbed> fault) {
+        return scenario(step.name().toLowerCase(Locale.ROOT) + "-" + name, title, expectation, testbed -> {
+            AtomicReference<CliProcess> cli = new AtomicReference<>();
+            step.inject(testbed, () -> cli.set(startSwitchover(testbed)), fault);
+            checkExitStatus(testbed, Objects.requireNonNull(cli.get()));
+        });
     }
 
     private static Scenario pooler(String name, String title, Consumer<PgBouncer> fault) {
@@ -243,7 +250,7 @@ public final class SwitchoverScenarios {
                 "standby",
                 "switchover",
                 "--cluster",
-                testbed.cluster().name(),
+                testbed.name(),
                 "--to",
                 SwitchoverStep.target(testbed).name());
     }
@@ -258,25 +265,20 @@ public final class SwitchoverScenarios {
 
     private static void restart(Testbed testbed, FleetComponent component) {
         component.kill();
-        testbed.hold(RESTART_DELAY, RESTART_DELAY);
+        testbed.hold(RESTART_DELAY);
         component.start();
     }
 
-    /// Compares the CLI's exit status with the cluster's state while the fault is still active.
-    static void checkExitStatus(Testbed testbed, CliProcess cli) {
+    /// Compares the CLI's exit status and output with the cluster's state while the fault is still active. Returns
+    /// the last line of the output.
+    static String checkExitStatus(Testbed testbed, CliProcess cli) {
         CliProcess.Result result = cli.awaitExit(CLI_TIMEOUT);
         testbed.note(result.toString());
         testbed.awaitWrites();
         boolean changed = !testbed.primary().equals(testbed.currentPrimary());
-        boolean statusMatches = switch (result.status()) {
-            case DONE, INCOMPLETE -> changed;
-            case FAILED -> !changed;
-            default -> false;
-        };
-        if (!statusMatches) {
-            throw new FleetException("The CLI reported \"" + result + "\", but the primary is "
-                    + testbed.currentPrimary().label() + " and was "
-                    + testbed.primary().label());
-        }
+        testbed.check(
+                result.toString().matches(changed ? COMPLETED : ROLLED_BACK),
+                "the CLI reported \"" + result + "\", but the primary has " + (changed ? "changed" : "not changed"));
+        return result.lastLine();
     }
 }

@@ -2,16 +2,16 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.fleet.access.ServerSnapshot;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.FleetNeed;
+import io.pgbaton.fleet.chaos.HostFleet;
+import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
-import io.pgbaton.fleet.process.ExternalCommand;
-import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -20,43 +20,28 @@ import java.util.function.Predicate;
 /// throughout.
 final class VirtualIpScenario {
 
-    static final OutageScenario SCENARIO = new OutageScenario(
-            "virtual-ip",
-            "a virtual IP address, while the primary is cut off and then its successor's host is lost",
-            OutageScenario.Needs.VIRTUAL_IP,
-            run -> new VirtualIpScenario(run).play());
+    static final Scenario SCENARIO = new Scenario(
+                    "virtual-ip",
+                    "a virtual IP address, while the primary is cut off and then its successor's host is lost",
+                    testbed -> new VirtualIpScenario(testbed).play())
+            .needing(FleetNeed.VIRTUAL_IP);
 
-    private static final String ADDRESS = "10.86.0.250";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    private final OutageRun run;
-    private final WatchedCluster cluster;
     private final Testbed testbed;
     private int samples;
     private int shared;
 
-    private VirtualIpScenario(OutageRun run) {
-        this.run = run;
-        this.cluster = run.threeNodes();
-        this.testbed = cluster.testbed();
-    }
-
-    /// Copies the script to where the agents can read it, and returns their setting.
-    static String install(Path root) {
-        ExternalCommand.run(
-                TIMEOUT, List.of("install", Installation.find().distribution() + "/bin/pgbaton-vip", root.toString()));
-        return "role_change_command = '[ $PGBATON_CLUSTER != orders ] || " + root + "/pgbaton-vip " + ADDRESS
-                + "/24 eth0'\n";
+    private VirtualIpScenario(Testbed testbed) {
+        this.testbed = testbed;
     }
 
     private void play() {
-        cluster.expect(
+        testbed.expect(
                 new Expectation(Expectation.Handovers.TWO, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO));
         NodePlan first = awaitOwner(_ -> true);
         testbed.partitions().isolate(testbed.netHost(first));
         NodePlan second = awaitOwner(node -> !node.equals(first));
         testbed.partitions().heal();
-        run.awaitHealthy();
+        testbed.rearmFleet();
 
         testbed.powerOff(second);
         NodePlan third = awaitOwner(node -> !node.equals(second));
@@ -89,14 +74,14 @@ final class VirtualIpScenario {
         if (owners.stream().filter(node -> testbed.host(node).isServerRunning()).count() > 1) {
             shared++;
             if (owners.stream()
-                            .filter(node -> run.fleet()
+                            .filter(node -> testbed.fleet()
                                     .servers()
                                     .snapshot(node)
                                     .filter(ServerSnapshot::isPrimary)
                                     .isPresent())
                             .count()
                     > 1) {
-                cluster.fail("two hosts with the address accepted writes");
+                testbed.fail("two hosts with the address accepted writes");
             }
         }
         return owners;
@@ -105,14 +90,14 @@ final class VirtualIpScenario {
     private boolean hasAddress(NodePlan node) {
         return testbed.netHost(node)
                 .namespace()
-                .call(() -> NetworkInterface.getByInetAddress(InetAddress.ofLiteral(ADDRESS)) != null);
+                .call(() -> NetworkInterface.getByInetAddress(InetAddress.ofLiteral(HostFleet.VIRTUAL_IP)) != null);
     }
 
     /// Each node has a different port, so the connection also identifies the host.
     private boolean isReachable(NodePlan node) {
-        return testbed.clientHost().namespace().call(() -> {
+        return testbed.hosts().client().namespace().call(() -> {
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(ADDRESS, node.postgresPort()), 200);
+                socket.connect(new InetSocketAddress(HostFleet.VIRTUAL_IP, node.postgresPort()), 200);
                 return true;
             } catch (IOException _) {
                 return false;

@@ -1,6 +1,8 @@
 package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.Fleet;
@@ -21,76 +23,82 @@ final class ZoneScenarios {
 
     private ZoneScenarios() {}
 
-    static List<OutageScenario> all() {
+    static List<Scenario> all() {
         return List.of(
-                new OutageScenario(
+                new Scenario(
                         "primary-host-lost", "only the primary's host loses power", ZoneScenarios::losePrimaryHost),
-                new OutageScenario(
+                new Scenario(
                         "zone-killed",
                         "a zone with a broker, a failover service and a standby is killed",
-                        run -> loseStandbys(run, run::kill)),
-                new OutageScenario(
+                        testbed -> loseStandbys(testbed, testbed.hosts()::kill)),
+                new Scenario(
                         "zone-cut-off",
                         "a zone with a broker, a failover service and a standby is cut off silently",
-                        run -> loseStandbys(run, run.testbed().partitions()::separate)),
-                new OutageScenario(
+                        testbed -> loseStandbys(testbed, testbed.partitions()::separate)),
+                new Scenario(
                         "primary-zone-killed",
                         "a zone with a broker, a failover service and the primary is killed",
-                        run -> losePrimaries(run, run::kill)),
-                new OutageScenario(
+                        testbed -> losePrimaries(testbed, testbed.hosts()::kill)),
+                new Scenario(
                         "primary-zone-cut-off",
                         "a zone with a broker, a failover service and the primary is cut off silently",
-                        run -> losePrimaries(run, run.testbed().partitions()::separate)));
+                        testbed -> losePrimaries(testbed, testbed.partitions()::separate)));
     }
 
-    private static void losePrimaryHost(OutageRun run) {
-        WatchedCluster cluster = run.threeNodes();
-        cluster.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, HOST_LOSS_GAP));
-        cluster.testbed().powerOff(cluster.primary());
-        cluster.testbed().awaitSuccessorOf(cluster.primary());
+    private static void losePrimaryHost(Testbed testbed) {
+        testbed.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, HOST_LOSS_GAP));
+        testbed.powerOff(testbed.primary());
+        testbed.awaitSuccessorOf(testbed.primary());
     }
 
-    private static void loseStandbys(OutageRun run, Consumer<List<NetworkHost>> fault) {
-        int broker = run.leadingBroker();
-        List<NetworkHost> zone = zone(run, broker, cluster -> {
-            List<NodePlan> standbys = cluster.testbed().standbys();
-            return standbys.get(Math.floorMod(run.seed(), standbys.size()));
+    private static void loseStandbys(Testbed testbed, Consumer<List<NetworkHost>> fault) {
+        int broker = testbed.kafka().leadingBroker();
+        List<NetworkHost> zone = zone(testbed, broker, cluster -> {
+            List<NodePlan> standbys = cluster.standbys();
+            return standbys.get(Math.floorMod(testbed.seed(), standbys.size()));
         });
         fault.accept(zone);
         long begin = System.nanoTime();
-        run.hold(LEASE);
-        run.awaitKafkaLeases();
-        run.testbed().note("leases renewed through Kafka after " + OutageRun.millisSince(begin) + " ms");
-        run.hold(LEASE);
+        testbed.hold(LEASE);
+        testbed.awaitKafkaLeases();
+        testbed.note("leases renewed through Kafka after " + Testbed.millisSince(begin) + " ms");
+        testbed.hold(LEASE);
     }
 
-    private static void losePrimaries(OutageRun run, Consumer<List<NetworkHost>> fault) {
-        int broker = run.leadingBroker();
-        List<NetworkHost> zone = zone(run, broker, WatchedCluster::primary);
+    private static void losePrimaries(Testbed testbed, Consumer<List<NetworkHost>> fault) {
+        int broker = testbed.kafka().leadingBroker();
+        List<NetworkHost> zone = zone(testbed, broker, Testbed::primary);
         AtomicLong faultNanos = new AtomicLong();
-        long kafkaNanos = run.kafka().measureRecovery(broker, () -> {
-            run.replicated()
+        long kafkaNanos = testbed.kafkaOperator().measureRecovery(broker, () -> {
+            testbed.replicated()
                     .forEach(cluster ->
                             cluster.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO)));
             faultNanos.set(System.nanoTime());
             fault.accept(zone);
         });
-        for (WatchedCluster cluster : run.replicated()) {
-            cluster.testbed().awaitSuccessorOf(cluster.primary());
-            cluster.testbed()
-                    .note("Kafka accepted writes after " + (kafkaNanos - faultNanos.get()) / 1_000_000 + " ms");
+        for (Testbed cluster : testbed.replicated()) {
+            cluster.awaitSuccessorOf(cluster.primary());
+            cluster.note("Kafka accepted writes after " + (kafkaNanos - faultNanos.get()) / 1_000_000 + " ms");
             cluster.checkDuration(
                     "from then until writable",
-                    (cluster.firstWriteElsewhereNanos() - kafkaNanos) / 1_000_000,
+                    (firstWriteElsewhereNanos(cluster) - kafkaNanos) / 1_000_000,
                     AFTER_KAFKA_RECOVERS);
         }
     }
 
-    private static List<NetworkHost> zone(OutageRun run, int broker, Function<WatchedCluster, NodePlan> node) {
+    private static long firstWriteElsewhereNanos(Testbed cluster) {
+        return cluster.client().log().stream()
+                .filter(row -> !row.node().equals(cluster.primary().name()))
+                .findFirst()
+                .orElseThrow()
+                .atNanos();
+    }
+
+    private static List<NetworkHost> zone(Testbed testbed, int broker, Function<Testbed, NodePlan> node) {
         List<NetworkHost> zone = new ArrayList<>();
-        run.replicated().forEach(cluster -> zone.add(cluster.testbed().netHost(node.apply(cluster))));
-        zone.add(run.host(Fleet.brokerName(broker)));
-        zone.add(run.host(run.testbed().failovers().getFirst().name()));
+        testbed.replicated().forEach(cluster -> zone.add(cluster.netHost(node.apply(cluster))));
+        zone.add(testbed.hosts().host(Fleet.brokerName(broker)));
+        zone.add(testbed.hosts().host(testbed.failovers().getFirst().name()));
         return zone;
     }
 }

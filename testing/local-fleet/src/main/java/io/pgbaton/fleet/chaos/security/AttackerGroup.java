@@ -7,6 +7,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
@@ -56,7 +57,7 @@ final class AttackerGroup implements AutoCloseable {
     }
 
     /// Returns when every attacker has written all records or was refused.
-    void write(List<ForgedRecord> records, SecurityTestbed testbed) {
+    void write(List<ForgedRecord> records, Testbed testbed) {
         List<Future<Attacker.Outcome>> writing = attackers.stream()
                 .map(attacker -> threads.submit(() -> attacker.write(records)))
                 .toList();
@@ -68,7 +69,7 @@ final class AttackerGroup implements AutoCloseable {
         }
         outcomes.stream()
                 .skip(outcomes.size() - UNAUTHENTICATED_COUNT)
-                .forEach(outcome -> testbed.expect(
+                .forEach(outcome -> testbed.check(
                         outcome.acceptedCount() == 0,
                         outcome.name() + " wrote " + outcome.acceptedCount() + " records"));
     }
@@ -86,16 +87,16 @@ final class AttackerGroup implements AutoCloseable {
     }
 
     /// Checks that no attacker can take partitions from the failover service or block its transactions.
-    void expectNoOwnership(SecurityTestbed testbed) {
+    void expectNoOwnership(Testbed testbed) {
         List<Future<List<String>>> attempts = attackers.stream()
                 .limit(attackers.size() - UNAUTHENTICATED_COUNT)
                 .map(attacker -> threads.submit(() -> new FailoverBlockingAttempt(attacker).successes()))
                 .toList();
-        attempts.forEach(future -> join(future).forEach(achieved -> testbed.expect(false, achieved)));
+        attempts.forEach(future -> join(future).forEach(achieved -> testbed.fail(achieved)));
     }
 
     /// Checks that the failover service counted every forged record that it consumed.
-    void expectCounted(SecurityTestbed testbed) {
+    void expectCounted(Testbed testbed) {
         int written = outcomes.stream()
                 .flatMap(outcome -> outcome.accepted().entrySet().stream())
                 .filter(taken -> CONSUMED_TOPICS.contains(taken.getKey()))
@@ -103,15 +104,15 @@ final class AttackerGroup implements AutoCloseable {
                 .sum();
         FailoverApi failover = new FailoverApi(fleet.login());
         boolean counted = Deadline.in(TIMEOUT).await(() -> failover.refusedRecords() - refusedBefore >= written);
-        testbed.expect(
+        testbed.check(
                 counted,
                 written + " forged records were written, but the failover service counted "
                         + (failover.refusedRecords() - refusedBefore));
     }
 
     /// Checks that an event reports the rejected records.
-    void expectRefusalEvent(SecurityTestbed testbed) {
-        testbed.expect(
+    void expectRefusalEvent(Testbed testbed) {
+        testbed.check(
                 Deadline.in(TIMEOUT).await(() -> refusals().findAny().isPresent()),
                 "no event reported the rejected records");
     }

@@ -5,6 +5,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
@@ -24,31 +26,35 @@ public final class ForgeryScenarios {
 
     private ForgeryScenarios() {}
 
-    public static List<SecurityScenario> scenarios() {
+    public static List<Scenario> all() {
         return List.of(
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "forged-records",
                         "unauthorized clients write forged records to every topic",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         ForgeryScenarios::forge),
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "replayed-records",
                         "the cluster's records are replayed with their signatures",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         ForgeryScenarios::replay),
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "hindered-failover",
                         "the primary's host is lost while attackers forge its claims and heartbeats",
                         Expectation.failover(Expectation.Loss.UNRECEIVED, MAX_FAILOVER_GAP),
                         ForgeryScenarios::obstructFailover),
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "lying-node",
                         "a compromised primary advertises a fake server that requests cleartext passwords",
                         Expectation.atMostOneFailover(),
                         ForgeryScenarios::advertiseFalseAddress));
     }
 
-    private static void forge(SecurityTestbed testbed) {
+    private static void forge(Testbed testbed) {
         Fleet fleet = testbed.fleet();
         List<NodePlan> standbys = testbed.standbys();
         GenuineRecords genuine = GenuineRecords.of(fleet, testbed.cluster());
@@ -69,17 +75,17 @@ public final class ForgeryScenarios {
             testbed.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
             attackers.expectCounted(testbed);
             attackers.expectRefusalEvent(testbed);
-            testbed.expect(trap.receivedPasswords().isEmpty(), "a password was sent to the attacker");
-            testbed.expect(
+            testbed.check(trap.receivedPasswords().isEmpty(), "a password was sent to the attacker");
+            testbed.check(
                     trap.connections() == 0,
                     trap.connections() + " connections were made to an address from a forged record");
         }
         expectUnchanged(testbed, before);
         ProtectedState.findText(fleet, testbed.cluster(), Forgeries.MARKER)
-                .forEach(place -> testbed.expect(false, "forged text is visible in " + place));
+                .forEach(place -> testbed.fail("forged text is visible in " + place));
     }
 
-    private static void replay(SecurityTestbed testbed) {
+    private static void replay(Testbed testbed) {
         Fleet fleet = testbed.fleet();
         GenuineRecords genuine = GenuineRecords.of(fleet, testbed.cluster());
         ProtectedState before = ProtectedState.of(fleet, testbed.cluster());
@@ -95,22 +101,20 @@ public final class ForgeryScenarios {
         }
         expectUnchanged(testbed, before);
         long duplicates = ProtectedState.repeatedMessages(fleet) - repeated;
-        testbed.expect(duplicates == 0, duplicates + " mails and webhooks were duplicates");
+        testbed.check(duplicates == 0, duplicates + " mails and webhooks were duplicates");
     }
 
     private static Stream<ForgedRecord> latest(List<ForgedRecord> all) {
         return all.stream().skip(Math.max(0, all.size() - MAX_REPLAYED));
     }
 
-    private static void expectUnchanged(SecurityTestbed testbed, ProtectedState before) {
-        before.changes(ProtectedState.of(testbed.fleet(), testbed.cluster()))
-                .forEach(change -> testbed.expect(false, change));
-        testbed.expect(testbed.fleet().servers().isFullyStreaming(testbed.cluster()), "a standby stopped streaming");
+    private static void expectUnchanged(Testbed testbed, ProtectedState before) {
+        before.changes(ProtectedState.of(testbed.fleet(), testbed.cluster())).forEach(change -> testbed.fail(change));
+        testbed.check(testbed.fleet().servers().isFullyStreaming(testbed.cluster()), "a standby stopped streaming");
     }
 
     /// While the host is down, replayed and forged claims and heartbeats arrive every second.
-    private static void obstructFailover(SecurityTestbed testbed) {
-        testbed.failover().rearm(testbed.cluster());
+    private static void obstructFailover(Testbed testbed) {
         Fleet fleet = testbed.fleet();
         NodePlan primary = testbed.primary();
         NodePlan compromisedStandby = testbed.standbys().getLast();
@@ -127,7 +131,7 @@ public final class ForgeryScenarios {
             records.addAll(genuine.lastSignsOfLife(new NodeId(primary.number())));
             attackers.keepWriting(records);
             fleet.host(primary).kill(FaultTarget.HOST);
-            testbed.awaitWritesElsewhere(primary);
+            testbed.awaitSuccessorOf(primary);
         }
         fleet.host(primary).start();
         testbed.awaitHealthy();
@@ -135,8 +139,7 @@ public final class ForgeryScenarios {
 
     /// A node's certificate can sign any description of that node, which applies until its agent publishes the next
     /// one.
-    private static void advertiseFalseAddress(SecurityTestbed testbed) {
-        testbed.failover().rearm(testbed.cluster());
+    private static void advertiseFalseAddress(Testbed testbed) {
         Fleet fleet = testbed.fleet();
         NodePlan compromised = testbed.primary();
         CredentialsDirectory certificate =
@@ -155,7 +158,7 @@ public final class ForgeryScenarios {
                             trap.port()))));
             testbed.hold(Duration.ofSeconds(15), Duration.ofSeconds(6));
             testbed.note(trap.connections() + " connections were made to the fake server");
-            testbed.expect(
+            testbed.check(
                     trap.receivedPasswords().isEmpty(),
                     trap.receivedPasswords().size() + " passwords were sent to the fake server");
         }

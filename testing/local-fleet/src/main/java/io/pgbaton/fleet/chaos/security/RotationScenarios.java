@@ -3,9 +3,10 @@ package io.pgbaton.fleet.chaos.security;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.CliProcess;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
-import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import java.util.Properties;
 
 /// Scenarios that rotate a fleet's keys while clients write, as described in docs/security/key-rotation.md. None
 /// may cause a failover.
-final class RotationScenarios {
+public final class RotationScenarios {
 
     private static final Duration MAX_NORMAL_GAP = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -31,26 +32,29 @@ final class RotationScenarios {
 
     private RotationScenarios() {}
 
-    static List<SecurityScenario> all() {
+    public static List<Scenario> all() {
         return List.of(
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "keys-replaced",
                         "the keys for decisions, heartbeats and the primary's agent are rotated in turn",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         RotationScenarios::replaceKeys),
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "authority-replaced",
                         "the CA is rotated, all certificates are reissued, and the old CA is retired",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         RotationScenarios::replaceCa),
-                new SecurityScenario(
+                new Scenario(
+                        16,
                         "password-replaced",
                         "the password of the agents' role is changed, and agents and standbys reconnect",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         RotationScenarios::replacePassword));
     }
 
-    private static void replaceKeys(SecurityTestbed testbed) {
+    private static void replaceKeys(Testbed testbed) {
         runSecurityCommand(testbed, "rotate", "decisions", "use");
         runSecurityCommand(testbed, "rotate", "decisions", "finish");
         runSecurityCommand(testbed, "rotate", "heartbeats", "prepare");
@@ -68,7 +72,7 @@ final class RotationScenarios {
         testbed.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
     }
 
-    private static void replaceCa(SecurityTestbed testbed) {
+    private static void replaceCa(Testbed testbed) {
         runSecurityCommand(testbed, "rotate", "authority", "prepare");
         runSecurityCommand(testbed, "rotate", "authority", "use", "--now");
         runSecurityCommand(testbed, "renew", "--now");
@@ -76,8 +80,7 @@ final class RotationScenarios {
         testbed.fleet()
                 .servers()
                 .execute(testbed.fleet().plan().history(), "postgres", List.of("SELECT pg_reload_conf()"));
-        FleetComponent broker = FleetComponent.named(testbed.fleet(), Fleet.brokerName(1))
-                .orElseThrow(() -> new FleetException("This fleet has no broker"));
+        FleetComponent broker = testbed.brokers().getFirst();
         broker.kill();
         broker.start();
         testbed.fleet().awaitBrokers();
@@ -88,7 +91,7 @@ final class RotationScenarios {
 
     /// Restores the original password afterward. The fleet's tools know only that one, so the sessions are opened
     /// first.
-    private static void replacePassword(SecurityTestbed testbed) {
+    private static void replacePassword(Testbed testbed) {
         String first = testbed.fleet().secrets().superuser();
         String second = Secrets.generate().superuser();
         List<Connection> servers = new ArrayList<>();
@@ -110,7 +113,7 @@ final class RotationScenarios {
         }
     }
 
-    private static Connection open(SecurityTestbed testbed, NodePlan node) throws SQLException {
+    private static Connection open(Testbed testbed, NodePlan node) throws SQLException {
         Properties login = testbed.fleet().login().postgres(Secrets.SUPERUSER);
         login.setProperty("socketTimeout", Long.toString(TIMEOUT.toSeconds()));
         return DriverManager.getConnection(node.jdbcUrl("postgres"), login);
@@ -126,7 +129,7 @@ final class RotationScenarios {
 
     /// Waits longer than a lease between changing the role and the password file, as an operator who updates each
     /// host would.
-    private static void setPassword(SecurityTestbed testbed, Connection primary, String old, String next)
+    private static void setPassword(Testbed testbed, Connection primary, String old, String next)
             throws SQLException, IOException {
         try (Statement sql = primary.createStatement()) {
             sql.execute("ALTER ROLE " + Secrets.SUPERUSER + " PASSWORD '" + next + "'");
@@ -137,7 +140,7 @@ final class RotationScenarios {
     }
 
     /// Terminates the open sessions, which would hide a failure to use the new password.
-    private static void forceReconnects(SecurityTestbed testbed, List<Connection> servers) {
+    private static void forceReconnects(Testbed testbed, List<Connection> servers) {
         String agents = "FROM pg_stat_activity WHERE application_name = 'pgbaton-agent'";
         String streaming = "FROM pg_stat_replication WHERE state = 'streaming'";
         for (Connection server : servers) {
@@ -146,7 +149,7 @@ final class RotationScenarios {
         awaitReconnects(testbed, servers.getFirst(), streaming, servers.size() - 1);
     }
 
-    private static void awaitReconnects(SecurityTestbed testbed, Connection server, String sessions, int minimum) {
+    private static void awaitReconnects(Testbed testbed, Connection server, String sessions, int minimum) {
         String since = queryValue(server, "SELECT now()");
         queryValue(server, "SELECT count(pg_terminate_backend(pid)) " + sessions);
         String countQuery = "SELECT count(*) " + sessions + " AND backend_start > '" + since + "'";
@@ -165,14 +168,14 @@ final class RotationScenarios {
     }
 
     /// Runs `pgbaton security` with the given arguments.
-    private static void runSecurityCommand(SecurityTestbed testbed, String... arguments) {
+    private static void runSecurityCommand(Testbed testbed, String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "security";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
         CliProcess.Result result =
                 CliProcess.start(testbed.fleet().folder(), all).awaitExit(TIMEOUT);
         testbed.note(String.join(" ", all) + ": " + result);
-        testbed.expect(result.status() == 0, String.join(" ", all) + ": " + result);
-        testbed.hold(RELOAD_DELAY, RELOAD_DELAY);
+        testbed.check(result.status() == 0, String.join(" ", all) + ": " + result);
+        testbed.hold(RELOAD_DELAY);
     }
 }

@@ -3,7 +3,8 @@ package io.pgbaton.fleet.chaos.soak;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.Expectation;
-import io.pgbaton.fleet.chaos.FleetTuning;
+import io.pgbaton.fleet.chaos.FleetLayout;
+import io.pgbaton.fleet.chaos.FleetSpec;
 import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.chaos.Scenario;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /// Runs the soak as one chaos scenario on a filled database, and checks the history and the data afterward. The
 /// [ScenarioRunner] detects two writable nodes.
@@ -40,21 +40,13 @@ public final class SoakScenario {
         this.console = console;
     }
 
-    public void run(Consumer<SoakReport> listener) {
-        HostFleet.Shape shape = new HostFleet.Shape(1, 1, Set.of(), "", true);
-        FleetTuning tuning = new FleetTuning(
-                Optional.of(options.postgres()),
-                List.of("shared_buffers = '128MB'"),
-                List.of(options.mode().failoverSetting()));
-        HostFleet.withHosts((network, root) -> {
-            try (HostFleet hosts = HostFleet.on(network, root.resolve("fleet"), shape, tuning, console)) {
-                try {
-                    listener.accept(runOn(hosts));
-                } finally {
-                    hosts.copyLogs(logs);
-                }
-            }
-        });
+    public SoakReport run() {
+        FleetSpec spec = FleetSpec.of(true, List.of())
+                .withPostgres(options.postgres(), "shared_buffers = '128MB'")
+                .withFailoverLine(options.mode().failoverSetting());
+        try (HostFleet hosts = HostFleet.start(FleetLayout.STANDARD, Set.of(), spec, Optional.of(logs), console)) {
+            return hosts.asOperator(() -> runOn(hosts));
+        }
     }
 
     private SoakReport runOn(HostFleet hosts) {
@@ -68,7 +60,7 @@ public final class SoakScenario {
                 ScenarioResult result;
                 try (clients) {
                     clients.start(hosts.client());
-                    result = new ScenarioRunner(hosts, false).run(scenario(script));
+                    result = ScenarioRunner.runOn(hosts, scenario(script));
                 }
                 List<String> violations = new ArrayList<>(result.broken());
                 SoakReport.Operations operations = check(database, clients, events, violations);
@@ -88,12 +80,7 @@ public final class SoakScenario {
 
     private Scenario scenario(SoakScript script) {
         Expectation.Loss loss = options.mode() == SoakMode.STRICT ? Expectation.Loss.NONE : Expectation.Loss.UNRECEIVED;
-        return new Scenario(
-                0,
-                "soak",
-                "overlapping faults on a busy database",
-                new Expectation(Expectation.Handovers.ANY, loss, Duration.ZERO, Duration.ZERO),
-                script);
+        return new Scenario(0, "soak", "overlapping faults on a busy database", Expectation.anyPrimary(loss), script);
     }
 
     private SoakReport.Operations check(

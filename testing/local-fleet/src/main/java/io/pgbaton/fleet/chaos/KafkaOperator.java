@@ -1,4 +1,4 @@
-package io.pgbaton.fleet.chaos.scenario;
+package io.pgbaton.fleet.chaos;
 
 import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.fleet.FleetException;
@@ -21,7 +21,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /// The Kafka administration tasks of the outage scenarios.
-final class KafkaOperator {
+public final class KafkaOperator {
 
     private static final int REPLICAS = 3;
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -33,7 +33,7 @@ final class KafkaOperator {
     }
 
     /// Whether every partition, including those of Kafka's internal topics, is in sync on every broker.
-    boolean isFullyReplicated() {
+    public boolean isFullyReplicated() {
         try (Admin admin = admin()) {
             Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true))
                     .names()
@@ -51,14 +51,14 @@ final class KafkaOperator {
     }
 
     /// Deletes the data of all brokers, which must not be running.
-    void deleteData() {
+    public void deleteData() {
         for (int broker = 1; broker <= fleet.plan().brokers(); broker++) {
             TestDirectories.delete(fleet.folder().broker(broker).resolve("data"));
         }
     }
 
     /// Restores the ACLs, as `pgbaton security kafka --apply` does. Returns false if the caller should retry.
-    boolean applyAcls() {
+    public boolean applyAcls() {
         if (!fleet.plan().secured()) {
             return true;
         }
@@ -77,7 +77,7 @@ final class KafkaOperator {
     /// The probe partition has the lost broker as a follower. Its leader acknowledges a write as soon as the
     /// controller has fenced that broker, which is also when the broker's own partitions get new leaders. No client
     /// timeout or metadata refresh adds to the measurement.
-    long measureRecovery(int broker, Runnable fault) {
+    public long measureRecovery(int broker, Runnable fault) {
         String topic = "chaos.probe-" + UUID.randomUUID();
         List<Integer> replicas = List.of(broker % REPLICAS + 1, (broker + 1) % REPLICAS + 1, broker);
         Map<String, Object> settings = new HashMap<>(fleet.login().kafka());

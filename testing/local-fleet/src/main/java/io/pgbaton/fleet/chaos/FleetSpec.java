@@ -1,0 +1,56 @@
+package io.pgbaton.fleet.chaos;
+
+import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.plan.FleetPlan;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
+import io.pgbaton.fleet.process.OsUser;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The settings that the user of a fleet chooses, whatever its [FleetLayout].
+///
+/// @param secured whether to use production security settings
+/// @param agentLines lines to add to every `agent.conf`
+/// @param failoverLines lines to add to every `failover.properties`
+/// @param postgresLines lines to add to every `postgresql.conf`
+/// @param postgres the PostgreSQL version, if it is not the installed one
+/// @param olderVersion the unpacked distribution for [FleetLayout#OLDER_VERSION]
+public record FleetSpec(
+        boolean secured,
+        List<String> agentLines,
+        List<String> failoverLines,
+        List<String> postgresLines,
+        Optional<PostgresBinaries> postgres,
+        Optional<Path> olderVersion) {
+
+    public static FleetSpec of(boolean secured, List<String> agentLines) {
+        return new FleetSpec(secured, agentLines, List.of(), List.of(), Optional.empty(), Optional.empty());
+    }
+
+    public FleetSpec withPostgres(PostgresBinaries binaries, String... lines) {
+        return new FleetSpec(secured, agentLines, failoverLines, List.of(lines), Optional.of(binaries), olderVersion);
+    }
+
+    public FleetSpec withFailoverLine(String line) {
+        return new FleetSpec(secured, agentLines, List.of(line), postgresLines, postgres, olderVersion);
+    }
+
+    public FleetSpec upgradingFrom(Path directory) {
+        OsUser user = OsUser.forServers();
+        if (!user.canAccess(directory.resolve("bin").resolve("pgbaton-agent"))) {
+            throw new FleetException("Cannot upgrade from " + directory + ": user " + user.name()
+                    + " cannot run bin/pgbaton-agent there. Specify an unpacked distribution that this user can read.");
+        }
+        return new FleetSpec(secured, agentLines, failoverLines, postgresLines, postgres, Optional.of(directory));
+    }
+
+    /// The loopback fleet is always secured, because its scenarios test the security features.
+    FleetPlan plan(FleetLayout layout) {
+        FleetPlan plan = layout.plan()
+                .withPostgres(postgres.stream()
+                        .map(binaries -> binaries.directory().toAbsolutePath().toString())
+                        .toList());
+        return secured || layout == FleetLayout.LOOPBACK ? plan : plan.insecure();
+    }
+}
