@@ -1,75 +1,99 @@
 package io.pgbaton.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.fleet.run.Installation;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/// Runs `./bench` in a separate process, because it moves threads into other network namespaces.
-final class ChaosProcess {
+/// Runs `./bench` in a separate process. It moves threads into other network namespaces, and the shared thread pools
+/// of a test JVM would inherit those.
+final class ChaosProcess implements AutoCloseable {
 
-    private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
-    private static final long TIMEOUT_MINUTES = 20;
+    static final Path LOGS = Path.of("target", "test-logs", "chaos");
 
-    private ChaosProcess() {}
+    /// The limit for one result, including the start of a fleet.
+    private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
-    /// Runs `./bench chaos --short`, and returns the outcome of each scenario by name.
-    static Map<String, JsonNode> run(List<String> scenarios, String... options)
-            throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("chaos", "--short", "--only", String.join(",", scenarios)));
-        arguments.addAll(List.of(options));
-        Map<String, JsonNode> outcomes = new LinkedHashMap<>();
-        bench(arguments).forEach(outcome -> outcomes.put(outcome.get("scene").asText(), outcome));
-        return outcomes;
+    private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
+
+    private final List<String> arguments;
+    private final Path progress;
+    private @Nullable Process process;
+
+    /// The process starts on demand, and writes its progress to a log file called `name`.
+    ChaosProcess(String name, List<String> arguments) {
+        this.arguments = arguments;
+        this.progress = LOGS.resolve(name + ".log");
     }
 
-    /// Returns the JSON array that a benchmark prints.
-    static JsonNode bench(List<String> arguments) throws IOException, InterruptedException {
-        Path output = Files.createTempFile("chaos", ".json");
-        Path errors = Files.createTempFile("chaos", ".err");
-        Process process = new ProcessBuilder(command(arguments))
-                .redirectOutput(output.toFile())
-                .redirectError(errors.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES))
-                    .as("the scenarios finish in time: " + Files.readString(errors))
-                    .isTrue();
-        } finally {
-            process.destroy();
+    /// Sends a line of input, and returns the next line of output as JSON. A process that exits or times out instead
+    /// saves the logs of its fleet, and the next call starts another process.
+    <T> T request(String line, Class<T> type) throws IOException {
+        if (process == null || !process.isAlive()) {
+            TestDirectories.create(LOGS);
+            process = new ProcessBuilder(command())
+                    .redirectError(ProcessBuilder.Redirect.appendTo(progress.toFile()))
+                    .start();
         }
-        String json = Files.readString(output);
-        assertThat(json).as(Files.readString(errors)).startsWith("[");
-        return new ObjectMapper().readTree(json);
+        process.outputWriter(UTF_8).append(line).append('\n').flush();
+        BufferedReader output = process.inputReader(UTF_8);
+        Deadline.in(TIMEOUT).pollingEvery(Duration.ofMillis(100)).awaitWhile(process::isAlive, () -> isReady(output));
+        if (!isReady(output)) {
+            String cause = process.isAlive() ? "timed out after " + TIMEOUT.toMinutes() + " minutes" : "has no result";
+            close();
+            throw new AssertionError(
+                    line + " " + cause + ". End of " + progress + ":\n" + TestDirectories.lastLinesOf(progress, 30));
+        }
+        return JsonCodec.mapper().readValue(output.readLine(), type);
     }
 
-    private static List<String> command(List<String> arguments) throws IOException {
-        Path target = REPOSITORY.resolve("testing/local-fleet").resolve("target");
+    private static boolean isReady(BufferedReader output) {
+        try {
+            return output.ready();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Terminates the process, which removes its fleet.
+    @Override
+    public void close() {
+        Process running = process;
+        process = null;
+        if (running != null) {
+            running.destroy();
+            Deadline.in(EXIT_TIMEOUT).await(() -> !running.isAlive());
+            running.destroyForcibly();
+        }
+    }
+
+    private List<String> command() throws IOException {
+        Path target = Installation.repository().resolve("testing/local-fleet/target");
         try (var jars = Files.newDirectoryStream(target, "local-fleet-*.jar")) {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx192m",
+                    "-Xmx256m",
                     "-XX:+UseSerialGC",
-                    // as in ./bench: only the logins of the pooled clients need the C2 compiler
-                    "-XX:TieredStopAtLevel=" + (String.join(" ", arguments).contains("pooler") ? 4 : 1),
+                    "-XX:TieredStopAtLevel=1",
                     "-Dpgbaton.cached=cli,agent,failover",
                     "--enable-native-access=ALL-UNNAMED",
                     "--sun-misc-unsafe-memory-access=allow",
-                    "-Dpgbaton.repository=" + REPOSITORY,
+                    "-Dpgbaton.repository=" + Installation.repository(),
                     "-cp",
                     jars.iterator().next() + ":" + target.resolve("lib") + "/*",
                     "io.pgbaton.fleet.bench.Main"));
             command.addAll(arguments);
-            command.addAll(
-                    List.of("--json", "--logs", Path.of("target", "chaos-logs").toString()));
             return command;
         }
     }
