@@ -1,0 +1,72 @@
+package io.pgbaton.installation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.pgbaton.fleet.hosts.HostRequirements;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Sets up a fleet with `init`, `token join` and `join`. Every server starts from the files that they write.
+@Tag("integration")
+@Tag("features")
+class InitAndJoinTest {
+    private static final Map<String, String> ADDRESSES =
+            Map.of("control", "10.0.0.5", "db1", "10.0.0.11", "db2", "10.0.0.12");
+
+    private final PostgresBinaries postgres = PostgresBinaries.find();
+
+    @Test
+    void createsPrimaryAndStreamingStandby() throws IOException {
+        String missing = HostRequirements.missing().orElse("");
+        assumeTrue(missing.isEmpty(), missing);
+        try (NamespaceHosts hosts = new NamespaceHosts(ADDRESSES)) {
+            for (String host : ADDRESSES.keySet()) {
+                hosts.create(host);
+            }
+            assertThat(hosts.run("control", "pgbaton --version"))
+                    .startsWith("pgbaton ")
+                    .hasLineCount(1);
+
+            String init = hosts.run("control", "pgbaton init --host control --pg-bindir " + postgres.directory());
+            assertThat(init).contains("https://control:8742/login#code=");
+            assertThat(hosts.run("db1", join(init))).contains("done: register this node as the primary");
+            String token = hosts.run("control", "pgbaton token join --cluster orders --nodes 1");
+            assertThat(hosts.run("db2", join(token) + " --host db2")).contains("done: clone the primary");
+
+            hosts.run("db1", sql("CREATE TABLE t AS SELECT 42"));
+            await().atMost(Duration.ofMinutes(2))
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertStreaming(hosts));
+        }
+    }
+
+    private void assertStreaming(NamespaceHosts hosts) {
+        assertThat(hosts.run("db2", sql("TABLE t"))).isEqualTo("42");
+        assertThat(hosts.run("db2", sql("SELECT status FROM pg_stat_wal_receiver")))
+                .isEqualTo("streaming");
+        assertThat(hosts.run("control", "pgbaton cluster show orders"))
+                .containsIgnoringWhitespaces(
+                        "orders-1 | primary | * running |", "orders-2 | standby | running | orders-1 |");
+    }
+
+    /// Returns the command that joins with the token in `output`.
+    private String join(String output) {
+        Matcher token = Pattern.compile("pgbaton-join\\.\\S+").matcher(output);
+        assertThat(token.find()).as(output).isTrue();
+        return "pgbaton join " + token.group() + " --cluster orders --data-directory /var/lib/pgsql/data --pg-bindir "
+                + postgres.directory();
+    }
+
+    private String sql(String statement) {
+        return "runuser -u postgres -- " + postgres.program("psql") + " -XAtc '" + statement + "'";
+    }
+}
