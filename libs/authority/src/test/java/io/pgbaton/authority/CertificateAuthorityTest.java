@@ -28,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -100,7 +101,7 @@ class CertificateAuthorityTest {
     @Test
     void opensslRejectsRevokedCertificate() throws Exception {
         CredentialsDirectory node = fleet.credentialsFor(TestCa.node(1));
-        X509Certificate certificate = PemFile.certificates(node.certificate()).getFirst();
+        X509Certificate certificate = PemFile.certificate(node.certificate());
         fleet.authority().revoke(List.of(certificate.getSerialNumber()));
 
         OpenSsl verified = OpenSsl.run(
@@ -184,26 +185,23 @@ class CertificateAuthorityTest {
         assertThatThrownBy(() -> Credentials.read(node)).hasMessageContaining("do not match");
 
         assertThat(new LiveCredentials(node).current().tls().certificate())
-                .isEqualTo(PemFile.certificates(newer.certificate()).getFirst());
+                .isEqualTo(PemFile.certificate(newer.certificate()));
     }
 
     @Test
     void keepsRevocationsWhenListIsLost() throws Exception {
         CredentialsDirectory directory = fleet.credentialsFor(TestCa.FAILOVER);
-        X509Certificate stolen = PemFile.certificates(
-                        fleet.credentialsFor(TestCa.node(2)).certificate())
-                .getFirst();
+        X509Certificate stolen =
+                PemFile.certificate(fleet.credentialsFor(TestCa.node(2)).certificate());
         fleet.authority().revoke(List.of(stolen.getSerialNumber()));
         fleet.directory.refreshComponents();
-        LiveCredentials live = new LiveCredentials(directory);
+        AtomicLong nanoTime = new AtomicLong();
+        LiveCredentials live = new LiveCredentials(directory, nanoTime::get);
 
         Files.writeString(directory.revoked(), "");
         Credentials before = live.current();
-        Instant deadline = Instant.now().plusSeconds(10);
-        while (isSame(before, live.current()) && Instant.now().isBefore(deadline)) {
-            Thread.onSpinWait();
-        }
-        assertThat(isSame(before, live.current())).isFalse();
+        nanoTime.set(Duration.ofSeconds(1).toNanos());
+        assertThat(live.current()).isNotSameAs(before);
         assertThat(live.current().trusted().isRevoked(stolen)).isTrue();
 
         // a corrupt list must not prevent startup, or a primary could lose its lease
@@ -215,11 +213,6 @@ class CertificateAuthorityTest {
         assertThatThrownBy(fleet::authority)
                 .isInstanceOf(CredentialsException.class)
                 .hasMessageContaining("revoked.crl (the certificate revocation list) is missing: copy the file");
-    }
-
-    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance
-    private static boolean isSame(Credentials one, Credentials other) {
-        return one == other;
     }
 
     @ParameterizedTest

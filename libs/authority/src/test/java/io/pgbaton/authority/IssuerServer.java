@@ -16,6 +16,10 @@ import java.util.Map;
 
 /// Serves the failover service's three credentials routes over real TLS.
 final class IssuerServer implements AutoCloseable {
+    static {
+        // Nagle's algorithm would delay each response by 40 ms.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
 
     /// Makes the server process join requests, but drop their responses.
     volatile boolean losesResponses;

@@ -40,7 +40,7 @@ class NodeAdmissionsTest {
 
     private JoinToken token(@Nullable ClusterId cluster, int nodes, String... hosts) {
         return tokens.create(new SharedJoinTokens.Limits(
-                cluster, nodes, List.of(hosts), fleet.instant().plusSeconds(60)));
+                cluster, nodes, List.of(hosts), fleet.instant().plus(Duration.ofHours(1))));
     }
 
     private NodeAdmission admit(JoinToken token, String host) {
@@ -108,7 +108,7 @@ class NodeAdmissionsTest {
 
         assertThatThrownBy(() -> admit(new JoinToken("", "", token.id(), "guess"), "db1"))
                 .hasMessageContaining("unknown token");
-        fleet.advance(Duration.ofMinutes(2));
+        fleet.advance(Duration.ofHours(2));
         assertThatThrownBy(() -> admit(token, "db1")).hasMessageContaining("expired");
         assertThat(tokens.withdrawAll()).isOne();
         assertThatThrownBy(() -> admit(token, "db1")).hasMessageContaining("unknown token");

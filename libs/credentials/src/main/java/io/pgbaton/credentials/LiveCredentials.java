@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -27,13 +28,21 @@ public final class LiveCredentials {
     private final ReloadableKeyManager keys = new ReloadableKeyManager();
     private final FleetTrustManager trust = new FleetTrustManager(LOG::warn);
     private final SSLContext context;
+    private final LongSupplier nanoTime;
     private volatile Credentials current;
     private String lastFingerprint;
-    private volatile long lastCheck = System.nanoTime();
+    private volatile long lastCheck;
 
     /// Throws a [CredentialsException] if the initial load fails.
     public LiveCredentials(CredentialsDirectory directory) {
+        this(directory, System::nanoTime);
+    }
+
+    /// `nanoTime` is the monotonic clock that times the checks for changed files.
+    public LiveCredentials(CredentialsDirectory directory, LongSupplier nanoTime) {
         this.directory = directory;
+        this.nanoTime = nanoTime;
+        this.lastCheck = nanoTime.getAsLong();
         directory.complete();
         this.lastFingerprint = fingerprint();
         this.current = Credentials.read(directory);
@@ -54,7 +63,7 @@ public final class LiveCredentials {
 
     /// Returns the current credentials. Checks the files for changes at most once a second.
     public Credentials current() {
-        if (System.nanoTime() - lastCheck >= CHECK_INTERVAL_NANOS) {
+        if (nanoTime.getAsLong() - lastCheck >= CHECK_INTERVAL_NANOS) {
             reloadIfChanged();
         }
         return current;
@@ -75,7 +84,7 @@ public final class LiveCredentials {
     }
 
     private synchronized void reloadIfChanged() {
-        lastCheck = System.nanoTime();
+        lastCheck = nanoTime.getAsLong();
         String now = fingerprint();
         if (now.equals(lastFingerprint)) {
             return;

@@ -30,6 +30,11 @@ public final class PemFile {
 
     private PemFile() {}
 
+    /// Returns the first certificate: the owner's in a chain, or the issuing one among CAs.
+    public static X509Certificate certificate(Path file) {
+        return certificates(file).getFirst();
+    }
+
     public static List<X509Certificate> certificates(Path file) {
         try {
             List<X509Certificate> all =

@@ -37,6 +37,8 @@ class CertificateSignatureTest {
 
         byte[] signed = CertificateSignature.sign(key, List.of(new byte[] {(byte) 0xaf}, new byte[] {(byte) 0x82}));
 
+        assertThat(CertificateSignature.signInJava(key, new byte[] {(byte) 0xaf, (byte) 0x82}))
+                .isEqualTo(signed);
         assertThat(HexFormat.of().formatHex(signed))
                 .isEqualTo("6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac"
                         + "18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a");
@@ -50,7 +52,11 @@ class CertificateSignatureTest {
                 Credentials.CertifiedKey.algorithmOf(pair.getPrivate().getAlgorithm()));
         jdk.initSign(pair.getPrivate());
         jdk.update(new byte[] {1, 2, 3});
-        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, jdk.sign()))
+        byte[] signed = jdk.sign();
+        assertThat(CertificateSignature.verify(pair.getPublic(), CONTENT, signed))
+                .isTrue();
+        // Another test may have loaded the native provider, which takes precedence.
+        assertThat(CertificateSignature.verifyInJava(pair.getPublic(), new byte[] {1, 2, 3}, signed))
                 .isTrue();
         jdk.initVerify(pair.getPublic());
         jdk.update(new byte[] {1, 2, 3});

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,6 +55,7 @@ class KeyRotationTest {
     private Component service;
     private final List<SignatureViolation> refused = new ArrayList<>();
     private long offset;
+    private long nanoTime;
 
     private record Component(LiveCredentials credentials, RecordSigner signer, RecordVerifier verifier) {}
 
@@ -62,11 +64,11 @@ class KeyRotationTest {
         fleet = new TestCa(temporary);
         agent = start(fleet.credentialsFor(TestCa.node(1)));
         service = start(fleet.credentialsFor(TestCa.FAILOVER));
-        assertRecordsAccepted("before");
+        assertRecordsAccepted(agent, service, "before");
     }
 
     private Component start(CredentialsDirectory directory) {
-        LiveCredentials credentials = new LiveCredentials(directory);
+        LiveCredentials credentials = new LiveCredentials(directory, () -> nanoTime);
         KafkaClock clock = new KafkaClock(InstantSource.system());
         return new Component(
                 credentials,
@@ -86,7 +88,7 @@ class KeyRotationTest {
                 sender.signer().sign(topic.topicName(), 0, ORDERS, bytes));
     }
 
-    private void assertRecordsAccepted(String when) {
+    private void assertRecordsAccepted(Component agent, Component service, String when) {
         assertThat(service.verifier().accepts(signed(agent, Topic.HEARTBEATS, HEARTBEAT)))
                 .as("heartbeat " + when + ": " + refused)
                 .isTrue();
@@ -103,25 +105,29 @@ class KeyRotationTest {
         runWhileExchangingRecords(((RotationStep.Due) step).action(), step.message(), reloading);
     }
 
-    /// Runs `action` and keeps exchanging records until all of `reloading` have loaded the new files.
+    /// Runs `action` and exchanges records while neither, either and both components have the new files.
     private void runWhileExchangingRecords(Runnable action, String description, Component... reloading) {
         List<Credentials> before = Stream.of(reloading)
                 .map(component -> component.credentials().current())
                 .toList();
         action.run();
-        Instant deadline = Instant.now().plusSeconds(10);
-        do {
-            assertRecordsAccepted("after: " + description);
-            assertThat(Instant.now()).isBefore(deadline);
-        } while (Stream.of(reloading)
-                .anyMatch(component -> before.stream()
-                        .anyMatch(old -> isSame(old, component.credentials().current()))));
-        assertRecordsAccepted("after reload: " + description);
+        assertRecordsAccepted(agent, service, "before reload: " + description);
+        assertRecordsAccepted(start(agent.credentials().directory()), service, "agent first: " + description);
+        assertRecordsAccepted(agent, start(service.credentials().directory()), "service first: " + description);
+        nanoTime += Duration.ofSeconds(1).toNanos();
+        for (int index = 0; index < reloading.length; index++) {
+            assertThat(reloading[index].credentials().current()).isNotSameAs(before.get(index));
+        }
+        assertRecordsAccepted(agent, service, "after reload: " + description);
     }
 
-    @SuppressWarnings("ReferenceEquality") // every reload creates a new instance
-    private static boolean isSame(Credentials one, Credentials other) {
-        return one == other;
+    /// Makes the decision key look old, so that `finish` does not wait for the service to load it.
+    private void backdateDecisionKey() throws IOException {
+        for (String name : List.of("decision.crt", "decision-former.crt")) {
+            Files.setLastModifiedTime(
+                    service.credentials().directory().path().resolve(name),
+                    FileTime.from(Instant.now().minusSeconds(60)));
+        }
     }
 
     private void renewComponents() {
@@ -179,9 +185,8 @@ class KeyRotationTest {
                 .allSatisfy(
                         list -> assertThat(list.getRevokedCertificate(stolen)).isNotNull());
         // the old CA's own list cannot be updated without its key
-        var compromised = PemFile.certificates(
-                        fleet.directory.component(TestCa.node(1)).certificate())
-                .getFirst();
+        var compromised =
+                PemFile.certificate(fleet.directory.component(TestCa.node(1)).certificate());
         fleet.authority().revoke(List.of(compromised.getSerialNumber()));
         assertThat(new TrustedAuthorities(
                                 PemFile.certificates(fleet.directory.authority().certificates()),
@@ -262,6 +267,7 @@ class KeyRotationTest {
         CredentialsDirectory renewed = fleet.credentialsFor(TestCa.FAILOVER);
 
         runDueStep(rotation.use(), service);
+        backdateDecisionKey();
         runDueStep(rotation.finish(), agent);
 
         assertThat(List.of(stolen.decisions(), stolen.nextDecisions())).allMatch(this::isRevoked);
@@ -270,10 +276,7 @@ class KeyRotationTest {
     }
 
     private boolean isRevoked(CredentialsDirectory.KeyFiles pair) {
-        return agent.credentials()
-                .current()
-                .trusted()
-                .isRevoked(PemFile.certificates(pair.certificate()).getFirst());
+        return agent.credentials().current().trusted().isRevoked(PemFile.certificate(pair.certificate()));
     }
 
     /// Otherwise the signing key would be revoked and all decisions would be rejected.
@@ -292,6 +295,7 @@ class KeyRotationTest {
         runDueStep(rotation.use(), service);
 
         assertThat(Files.readString(component.decisions().certificate())).isEqualTo(next);
+        backdateDecisionKey();
         runDueStep(rotation.finish(), agent);
     }
 
@@ -308,8 +312,7 @@ class KeyRotationTest {
     void oldTokenKeyIsValidUntilFinish() {
         TokenRotation rotation = new TokenRotation(fleet.directory, fleet);
         new TokenIssuer(fleet.authority()).issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
-        var old = PemFile.certificates(fleet.directory.authority().tokenCertificate())
-                .getFirst();
+        var old = PemFile.certificate(fleet.directory.authority().tokenCertificate());
 
         ((RotationStep.Due) rotation.use()).action().run();
         assertThat(rotation.use()).isInstanceOf(RotationStep.Done.class);
@@ -325,8 +328,7 @@ class KeyRotationTest {
         issuer.issue("alice", Grant.everywhere(AccessRole.VIEWER), Duration.ofDays(1));
         // an automatic replacement, as when a token would outlive the key
         var _ = issuer.replaceKey();
-        var stolen = PemFile.certificates(fleet.directory.authority().tokenCertificate())
-                .getFirst();
+        var stolen = PemFile.certificate(fleet.directory.authority().tokenCertificate());
         assertThat(rotation.progress()).isEmpty();
         assertThat(rotation.finish()).isInstanceOf(RotationStep.OutOfOrder.class);
 
