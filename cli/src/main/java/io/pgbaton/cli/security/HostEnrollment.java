@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Enrolls this host with a token from `pgbaton security join`. Writes a complete credentials directory, owned by
 /// the user that runs PostgreSQL.
@@ -24,16 +23,16 @@ public record HostEnrollment(JoinToken token, Optional<EnrolledNode> node, Crede
     /// @param hosts the names and addresses that clients use to reach this host
     public void run(List<String> hosts) {
         boolean created = createDirectory();
-        List<String> all = Stream.concat(hosts.stream(), CertificateHosts.LOCAL.stream())
-                .distinct()
-                .toList();
-        if (new NodeEnrollment(token).join(node.flatMap(EnrolledNode::place), all, directory)
-                instanceof NodeEnrollment.NotEnrolled(String reason, boolean unreachable)) {
+        try {
+            new NodeEnrollment(token)
+                    .join(node.flatMap(EnrolledNode::place), CertificateHosts.withLocal(hosts), directory);
+        } catch (NodeEnrollment.Failure e) {
             if (created) {
                 removeEmptyDirectory();
             }
             throw new CommandFailed(
-                    unreachable ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG, "enrollment failed: " + reason);
+                    e.isUnreachable() ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG,
+                    "enrollment failed: " + e.getMessage());
         }
     }
 

@@ -9,7 +9,6 @@ import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -67,7 +66,7 @@ public final class CertificateAuthority {
         directory.problem().ifPresent(problem -> {
             throw new CredentialsException(problem);
         });
-        X509Certificate first = PemFile.certificates(directory.certificates()).getFirst();
+        X509Certificate first = PemFile.certificate(directory.certificates());
         var _ = directory.revocations();
         return SigningAuthority.find(List.of(first), directory.key())
                 .map(signing -> new CertificateAuthority(directory, signing, clock))
@@ -90,8 +89,7 @@ public final class CertificateAuthority {
         try {
             PrivateFile.createDirectory(directory.path());
             PrivateFile.createDirectory(directory.issued());
-            PrivateFile.write(
-                    directory.heartbeatKeys(), HeartbeatKeys.create().format().getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(directory.heartbeatKeys(), HeartbeatKeys.create().format());
             KeyPair pair = KeyPairs.forTls();
             PemFile.write(directory.certificates(), PemFile.encode(selfSigned(name, pair, clock.instant())));
             PrivateFile.write(directory.key(), KeyPairs.toPem(pair.getPrivate()));
@@ -105,7 +103,7 @@ public final class CertificateAuthority {
     /// Creates the next CA, which components trust but which does not issue certificates yet. This works even if
     /// the current CA key is lost. Calling it again completes an interrupted attempt.
     public static void createNext(CaDirectory directory, InstantSource clock) {
-        X509Certificate current = PemFile.certificates(directory.certificates()).getFirst();
+        X509Certificate current = PemFile.certificate(directory.certificates());
         try {
             if (!Files.exists(directory.nextKey())) {
                 KeyPair pair = KeyPairs.forTls();

@@ -65,7 +65,7 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
             byte[] key = ParsedSigningRequest.parse(request.request()).key().getEncoded();
             return new JoinTokens.Use(
                     HexFormat.of().formatHex(key),
-                    JoinTokens.hash(HexFormat.of().formatHex(request.request())));
+                    JoinSecrets.hash(HexFormat.of().formatHex(request.request())));
         } catch (CredentialsException _) {
             return new JoinTokens.Use("", "");
         }

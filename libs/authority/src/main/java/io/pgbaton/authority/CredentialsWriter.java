@@ -8,13 +8,11 @@ import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.KeyPairs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -79,7 +77,7 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
         PemFile.write(directory.revoked(), Files.readString(from.revoked()));
         String heartbeats = heartbeatKeys(from, identity, certificate).format();
         if (!heartbeats.isEmpty()) {
-            PrivateFile.write(directory.heartbeatKeys(), heartbeats.getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(directory.heartbeatKeys(), heartbeats);
         }
         if (Files.exists(from.issuer())) {
             PemFile.write(directory.issuer(), Files.readString(from.issuer()));
@@ -89,11 +87,7 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
     /// Updates the CA certificates, revocation lists and heartbeat keys of a component on this host.
     static void refresh(CaDirectory from, Identity identity, CredentialsDirectory directory) {
         try {
-            writeTrust(
-                    from,
-                    identity,
-                    PemFile.certificates(directory.certificate()).getFirst(),
-                    directory);
+            writeTrust(from, identity, PemFile.certificate(directory.certificate()), directory);
         } catch (IOException e) {
             throw new CredentialsException(
                     "failed to write the credentials in " + directory.path() + ": " + e.getMessage());
@@ -118,8 +112,6 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
     }
 
     private static HeartbeatKeys only(HeartbeatKeys all, HeartbeatKeys.Reader reader) {
-        Map<HeartbeatKeys.Reader, List<byte[]>> some = new EnumMap<>(HeartbeatKeys.Reader.class);
-        some.put(reader, all.of(reader));
-        return new HeartbeatKeys(some);
+        return new HeartbeatKeys(Map.of(reader, all.of(reader)));
     }
 }

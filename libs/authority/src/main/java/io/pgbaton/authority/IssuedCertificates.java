@@ -31,7 +31,7 @@ public record IssuedCertificates(CaDirectory folder) {
     public List<X509Certificate> all() {
         try (Stream<Path> files = Files.list(folder.issued())) {
             return files.filter(file -> file.toString().endsWith(".crt"))
-                    .map(file -> PemFile.certificates(file).getFirst())
+                    .map(file -> PemFile.certificate(file))
                     .sorted(Comparator.comparing(X509Certificate::getNotBefore))
                     .toList();
         } catch (IOException e) {

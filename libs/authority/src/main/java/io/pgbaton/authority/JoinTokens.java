@@ -5,24 +5,18 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.credentials.CredentialsException;
-import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.JsonFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.JoinToken;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The fleet's join tokens. A token is valid until it is used, is withdrawn or expires.
@@ -30,8 +24,6 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
 
     public static final Duration DEFAULT_VALIDITY = Duration.ofHours(1);
 
-    private static final SecureRandom RANDOM = new SecureRandom();
-    static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
     private static final String USED = ".used";
     private static final String KEY = ".key";
     private static final Duration RETENTION = Duration.ofDays(7);
@@ -65,23 +57,16 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
                     + " is missing: it must contain the URL at which nodes reach the failover service,"
                     + " such as https://services:8741");
         }
-        String id = random(8);
-        String secret = random(32);
-        Offer offer = new Offer(cluster, node, hosts, clock.instant().plus(validity), hash(secret));
+        JoinToken token = JoinSecrets.newToken(directory);
+        Offer offer = new Offer(cluster, node, hosts, clock.instant().plus(validity), JoinSecrets.hash(token.secret()));
         try {
             PrivateFile.createDirectory(directory.joins());
             deleteExpired();
-            PrivateFile.write(directory.joins().resolve(id), JsonCodec.write(offer));
-            return token(directory, id, secret);
+            PrivateFile.write(directory.joins().resolve(token.id()), JsonCodec.write(offer));
+            return token;
         } catch (IOException e) {
             throw new CredentialsException("failed to create a join token: " + e.getMessage());
         }
-    }
-
-    static JoinToken token(CaDirectory directory, String id, String secret) throws IOException {
-        String authority = JoinToken.fingerprint(
-                PemFile.certificates(directory.certificates()).getFirst());
-        return new JoinToken(Files.readString(directory.issuer()).strip(), authority, id, secret);
     }
 
     /// Looks up a token. A wrong secret gives the same result as an unknown ID.
@@ -94,13 +79,13 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     Lookup find(String id, String secret, Use use) {
         Invalid unknown = new Invalid(
                 "unknown join token: run `pgbaton security join CLUSTER NODE` to create one", Optional.empty());
-        if (!ID.matcher(id).matches()) {
+        if (!JoinSecrets.isId(id)) {
             return unknown;
         }
         Path file = directory.joins().resolve(id);
         Optional<Offer> open = read(file);
         Optional<Offer> known = open.or(() -> read(used(file)));
-        if (known.isEmpty() || !constantTimeEquals(known.get().secret(), hash(secret))) {
+        if (known.isEmpty() || !JoinSecrets.matches(known.get().secret(), secret)) {
             return unknown;
         }
         String description = "the join token of node " + known.get().node() + " of cluster "
@@ -122,7 +107,7 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
         Path file = directory.joins().resolve(id);
         Path uses = directory.joins().resolve(id + KEY);
         if (!Files.exists(used(file))) {
-            PrivateFile.write(uses, (use.publicKey() + "\n").getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(uses, use.publicKey() + "\n");
             AtomicFiles.move(file, used(file));
         }
         PrivateFile.appendLines(uses, use.request() + "\n");
@@ -210,32 +195,6 @@ public record JoinTokens(CaDirectory directory, InstantSource clock) {
     }
 
     private static Optional<Offer> read(Path file) {
-        try {
-            return JsonCodec.read(Files.readAllBytes(file), Offer.class) instanceof JsonCodec.Known<Offer>(Offer offer)
-                    ? Optional.of(offer)
-                    : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    static String random(int length) {
-        byte[] bytes = new byte[length];
-        RANDOM.nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
-    }
-
-    static String hash(String secret) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
-        }
-    }
-
-    static boolean constantTimeEquals(String one, String other) {
-        return MessageDigest.isEqual(
-                one.getBytes(StandardCharsets.US_ASCII), other.getBytes(StandardCharsets.US_ASCII));
+        return new JsonFile<>(file, Offer.class).readIfValid();
     }
 }

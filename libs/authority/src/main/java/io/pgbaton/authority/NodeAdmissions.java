@@ -39,7 +39,7 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
         SharedJoinTokens.Stored token = tokens().require(request.id(), request.secret());
         AdmissionRequest.Applicant applicant = request.applicant();
         ClusterRoster roster = rosterFor(request, view);
-        String nonce = JoinTokens.hash(applicant.nonce());
+        String nonce = JoinSecrets.hash(applicant.nonce());
         Optional<ClusterRoster.Seat> known = roster.seats().stream()
                 .filter(seat -> seat.nonce().equals(nonce) && seat.host().equals(applicant.host()))
                 .findFirst();
@@ -82,7 +82,7 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
                 .orElseGet(() -> new ClusterRoster(
                         request.id(),
                         request.applicant().layout(),
-                        JoinTokens.random(24),
+                        JoinSecrets.random(24),
                         stored.map(ClusterRoster::lastId).orElse(0),
                         List.of()));
     }

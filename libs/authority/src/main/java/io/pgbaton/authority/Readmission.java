@@ -3,7 +3,6 @@ package io.pgbaton.authority;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +19,7 @@ public record Readmission(CaDirectory directory, InstantSource clock) {
     public Instant open(Duration length) {
         Instant until = clock.instant().plus(length);
         try {
-            PrivateFile.write(directory.readmission(), until.toString().getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(directory.readmission(), until.toString());
             return until;
         } catch (IOException e) {
             throw new CredentialsException("failed to write " + directory.readmission() + ": " + e.getMessage());

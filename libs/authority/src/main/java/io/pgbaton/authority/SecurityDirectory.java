@@ -58,7 +58,7 @@ public record SecurityDirectory(Path path) {
 
     /// Returns the identity that owns a credentials directory.
     public static Optional<Identity> identityOf(CredentialsDirectory component) {
-        return Identity.of(PemFile.certificates(component.certificate()).getFirst());
+        return Identity.of(PemFile.certificate(component.certificate()));
     }
 
     /// Updates the trust material of local components immediately. Remote components fetch it within minutes.

@@ -32,22 +32,17 @@ public record SharedJoinTokens(CaDirectory directory, InstantSource clock) {
             throw new CredentialsException(directory.joinSettings()
                     + " is missing or not readable: run this command as root on the host that `pgbaton init` set up");
         }
-        String id = JoinTokens.random(8);
-        String secret = JoinTokens.random(32);
-        file(id).write(new Stored(limits, JoinTokens.hash(secret), 0));
-        try {
-            return JoinTokens.token(directory, id, secret);
-        } catch (IOException e) {
-            throw new CredentialsException("failed to create a join token: " + e.getMessage());
-        }
+        JoinToken token = JoinSecrets.newToken(directory);
+        file(token.id()).write(new Stored(limits, JoinSecrets.hash(token.secret()), 0));
+        return token;
     }
 
     /// Throws a [CredentialsException] if the token is unknown or has expired.
     Stored require(String id, String secret) {
         Stored token = Optional.of(id)
-                .filter(JoinTokens.ID.asMatchPredicate())
+                .filter(JoinSecrets::isId)
                 .flatMap(valid -> file(valid).read())
-                .filter(stored -> JoinTokens.constantTimeEquals(stored.secret(), JoinTokens.hash(secret)))
+                .filter(stored -> JoinSecrets.matches(stored.secret(), secret))
                 .orElseThrow(() -> new CredentialsException(
                         "unknown token: run `pgbaton token join` on the control host to create one"));
         if (clock.instant().isAfter(token.limits().until())) {

@@ -5,6 +5,7 @@ import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
+import io.pgbaton.credentials.JsonFile;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.KeyPairs;
@@ -154,24 +155,13 @@ public final class TokenIssuer {
         Instant now = authority.clock().instant();
         Set<BigInteger> revoked = new IssuedCertificates(directory).revoked();
         try (Stream<Path> files = Files.list(directory.tokens())) {
-            return files.flatMap(TokenIssuer::read)
+            return files.flatMap(file -> new JsonFile<>(file, Holder.class).readIfValid().stream())
                     .filter(holder -> !revoked.contains(new BigInteger(holder.serial(), 16)))
                     .filter(holder -> now.isBefore(holder.until()))
                     .sorted(Comparator.comparing(Holder::until))
                     .toList();
         } catch (IOException e) {
             throw new CredentialsException("failed to read " + directory.tokens() + ": " + e.getMessage());
-        }
-    }
-
-    private static Stream<Holder> read(Path file) {
-        try {
-            return JsonCodec.read(Files.readAllBytes(file), Holder.class)
-                            instanceof JsonCodec.Known<Holder>(Holder holder)
-                    ? Stream.of(holder)
-                    : Stream.empty();
-        } catch (IOException e) {
-            return Stream.empty();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.authority;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
@@ -47,13 +48,12 @@ class IssuerImpersonationTest {
             JoinTokens tokens = new JoinTokens(fleet.directory.authority(), fleet);
             JoinToken token = tokens.create(TestCa.ORDERS, new NodeId(1), List.of(), JoinTokens.DEFAULT_VALIDITY);
 
-            assertThat(new NodeEnrollment(token)
+            assertThatThrownBy(() -> new NodeEnrollment(token)
                             .join(
                                     Optional.empty(),
                                     List.of("db1"),
                                     new CredentialsDirectory(temporary.resolve("host"))))
-                    .asString()
-                    .contains("the server's certificate belongs to pgbaton://prod/service/notifier/s1");
+                    .hasMessageContaining("the server's certificate belongs to pgbaton://prod/service/notifier/s1");
             assertThat(tokens.open()).as("the token is unused").hasSize(1);
         }
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.authority;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
@@ -25,7 +26,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +44,10 @@ class NodeEnrollmentTest {
 
     private TestCa fleet;
     private JoinTokens tokens;
+
+    @AutoClose
     private IssuerServer server;
+
     private CredentialsDirectory host;
 
     @BeforeEach
@@ -53,32 +58,26 @@ class NodeEnrollmentTest {
         host = new CredentialsDirectory(temporary.resolve("host/credentials"));
     }
 
-    @AfterEach
-    void stop() {
-        server.close();
-    }
-
     private JoinToken token(int node, String... hosts) {
         return tokens.create(TestCa.ORDERS, new NodeId(node), List.of(hosts), JoinTokens.DEFAULT_VALIDITY);
     }
 
-    private NodeEnrollment.Outcome enroll(JoinToken token, int node, List<String> hosts) {
-        return new NodeEnrollment(JoinToken.parse(token.encoded()))
+    private void enroll(JoinToken token, int node, List<String> hosts) throws NodeEnrollment.Failure {
+        new NodeEnrollment(JoinToken.parse(token.encoded()))
                 .join(Optional.of(new NodeEnrollment.ConfiguredNode(TestCa.ORDERS, new NodeId(node))), hosts, host);
     }
 
-    private static void assertRefused(NodeEnrollment.Outcome outcome, String reason) {
-        assertThat(outcome)
-                .isInstanceOf(NodeEnrollment.NotEnrolled.class)
-                .asString()
-                .contains(reason);
+    private static void assertRefused(ThrowingCallable enrollment, String reason) {
+        assertThatThrownBy(enrollment)
+                .isInstanceOf(NodeEnrollment.Failure.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
     void enrollmentWritesCompleteCredentials() throws Exception {
         JoinToken token = token(1);
 
-        assertThat(enroll(token, 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
+        enroll(token, 1, DB1);
 
         Credentials enrolled = Credentials.read(host);
         assertThat(enrolled.identity()).isEqualTo(TestCa.node(1));
@@ -92,11 +91,11 @@ class NodeEnrollmentTest {
     }
 
     @Test
-    void tokenCanBeUsedOnlyOnce() {
+    void tokenCanBeUsedOnlyOnce() throws Exception {
         JoinToken token = token(1);
         enroll(token, 1, DB1);
 
-        assertRefused(enroll(token, 1, DB1), "has already been used");
+        assertRefused(() -> enroll(token, 1, DB1), "has already been used");
     }
 
     @Test
@@ -114,32 +113,32 @@ class NodeEnrollmentTest {
     }
 
     @Test
-    void onlyTheSameHostCanRepeatAnEnrollmentWhoseResponseWasLost() {
+    void onlyTheSameHostCanRepeatAnEnrollmentWhoseResponseWasLost() throws Exception {
         JoinToken token = token(1);
         server.losesResponses = true;
-        assertRefused(enroll(token, 1, DB1), "unreachable");
+        assertRefused(() -> enroll(token, 1, DB1), "unreachable");
         server.losesResponses = false;
 
         assertRefused(
-                new NodeEnrollment(token)
+                () -> new NodeEnrollment(token)
                         .join(Optional.empty(), DB1, new CredentialsDirectory(temporary.resolve("other"))),
                 "has already been used");
-        assertThat(enroll(token, 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
+        enroll(token, 1, DB1);
         assertThat(host.path().resolve("pending.key")).doesNotExist();
     }
 
     @Test
-    void tokenIsBoundToOneNode() {
+    void tokenIsBoundToOneNode() throws Exception {
         JoinToken token = token(1);
 
-        assertRefused(enroll(token, 2, DB1), "is for node 1 of cluster orders, but this is node 2");
-        assertThat(enroll(token, 1, DB1)).as("the token is still valid").isInstanceOf(NodeEnrollment.Enrolled.class);
+        assertRefused(() -> enroll(token, 2, DB1), "is for node 1 of cluster orders, but this is node 2");
+        // The token is still valid.
+        enroll(token, 1, DB1);
     }
 
     @Test
-    void matchesTokenAddressInAnyNotation() {
-        assertThat(enroll(token(1, "2001:db8::5"), 1, List.of("2001:db8:0:0::5")))
-                .isInstanceOf(NodeEnrollment.Enrolled.class);
+    void matchesTokenAddressInAnyNotation() throws Exception {
+        enroll(token(1, "2001:db8::5"), 1, List.of("2001:db8:0:0::5"));
     }
 
     @Test
@@ -147,7 +146,7 @@ class NodeEnrollmentTest {
         JoinToken token = token(1);
         fleet.advance(Duration.ofMinutes(61));
 
-        assertRefused(enroll(token, 1, DB1), "expired at");
+        assertRefused(() -> enroll(token, 1, DB1), "expired at");
         assertThat(tokens.open()).isEmpty();
     }
 
@@ -157,8 +156,8 @@ class NodeEnrollmentTest {
         JoinToken guessed = new JoinToken(token.issuer(), token.authority(), token.id(), "0".repeat(64));
         JoinToken pathTraversal = new JoinToken(token.issuer(), token.authority(), "../fleet.key", "");
 
-        assertRefused(enroll(guessed, 1, DB1), "unknown join token");
-        assertRefused(enroll(pathTraversal, 1, DB1), "unknown join token");
+        assertRefused(() -> enroll(guessed, 1, DB1), "unknown join token");
+        assertRefused(() -> enroll(pathTraversal, 1, DB1), "unknown join token");
     }
 
     @Test
@@ -166,7 +165,7 @@ class NodeEnrollmentTest {
         JoinToken token = token(1);
         JoinToken other = new JoinToken(token.issuer(), "0".repeat(64), token.id(), token.secret());
 
-        assertRefused(enroll(other, 1, DB1), "its CA does not match");
+        assertRefused(() -> enroll(other, 1, DB1), "its CA does not match");
         assertThat(tokens.open()).as("the token is unused").hasSize(1);
     }
 
@@ -176,35 +175,30 @@ class NodeEnrollmentTest {
         JoinToken plain =
                 new JoinToken("http://services.example.org:8741", token.authority(), token.id(), token.secret());
 
-        assertRefused(enroll(plain, 1, DB1), "must start with https://");
+        assertRefused(() -> enroll(plain, 1, DB1), "must start with https://");
     }
 
     @Test
-    void rejectsHostNameOfAnotherIdentity() {
-        assertThat(enroll(token(1), 1, DB1)).isInstanceOf(NodeEnrollment.Enrolled.class);
+    void rejectsHostNameOfAnotherIdentity() throws Exception {
+        enroll(token(1), 1, DB1);
 
         assertRefused(
-                enroll(token(2), 2, DB1),
+                () -> enroll(token(2), 2, DB1),
                 "db1.example.org is already in the certificate of pgbaton://prod/node/orders/1");
         assertRefused(
-                enroll(token(3, "*.db.example.org"), 3, DB1),
+                () -> enroll(token(3, "*.db.example.org"), 3, DB1),
                 "is valid for *.db.example.org, but not for db1.example.org");
-        assertThat(enroll(token(2, "db1.*"), 2, DB1))
-                .as("the token explicitly allows a second node on this host")
-                .isInstanceOf(NodeEnrollment.Enrolled.class);
+        // The token explicitly allows a second node on this host.
+        enroll(token(2, "db1.*"), 2, DB1);
     }
 
     /// Creates a signing request with OpenSSL, with arbitrary subject alternative names.
     private byte[] requestFor(String names) throws Exception {
         Path request = temporary.resolve("request");
-        String make = "openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -outform DER"
+        String arguments = "req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -outform DER"
                 + " -subj /CN=failover -keyout " + temporary.resolve("key") + " -out " + request
                 + " -addext subjectAltName=" + names;
-        new ProcessBuilder(make.split(" ", -1))
-                .redirectErrorStream(true)
-                .redirectOutput(temporary.resolve("output").toFile())
-                .start()
-                .waitFor();
+        assertThat(OpenSsl.run((Object[]) arguments.split(" ", -1)).exitCode()).isZero();
         return Files.readAllBytes(request);
     }
 
@@ -288,9 +282,10 @@ class NodeEnrollmentTest {
     }
 
     @Test
-    void refusesToRenewRevokedOrExpiredCertificate() {
+    void refusesToRenewRevokedOrExpiredCertificate() throws Exception {
         enroll(token(1), 1, DB1);
-        LiveCredentials credentials = new LiveCredentials(host);
+        // With a stopped clock, every request uses the first certificate.
+        LiveCredentials credentials = new LiveCredentials(host, () -> 0);
         CredentialsFetcher fetch = new CredentialsFetcher(credentials, fleet);
         fleet.advance(Duration.ofDays(91));
         assertThat(fetch.run(true))

@@ -1,7 +1,6 @@
 package io.pgbaton.credentials;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -104,19 +103,15 @@ public record CredentialsDirectory(Path path) {
         /// move.
         public void replaceWith(KeyFiles next) throws IOException {
             if (Files.exists(next.key())) {
-                move(next.key(), key());
+                AtomicFiles.move(next.key(), key());
             }
-            move(next.certificate(), certificate());
+            AtomicFiles.move(next.certificate(), certificate());
         }
 
         private void complete(KeyFiles next) throws IOException {
             if (Files.exists(next.certificate()) && !Files.exists(next.key())) {
-                move(next.certificate(), certificate());
+                AtomicFiles.move(next.certificate(), certificate());
             }
-        }
-
-        private static void move(Path from, Path to) throws IOException {
-            AtomicFiles.move(from, to);
         }
     }
 
@@ -139,7 +134,7 @@ public record CredentialsDirectory(Path path) {
     public void writeKeyStore() throws IOException {
         if (Files.exists(keyStore())) {
             String both = Files.readString(key()) + Files.readString(certificate());
-            PrivateFile.write(keyStore(), both.getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(keyStore(), both);
         }
     }
 

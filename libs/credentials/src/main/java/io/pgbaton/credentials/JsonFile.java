@@ -29,6 +29,15 @@ public record JsonFile<T>(Path path, Class<T> type) {
         }
     }
 
+    /// Returns empty if the file is missing, unreadable or invalid.
+    public Optional<T> readIfValid() {
+        try {
+            return read();
+        } catch (CredentialsException _) {
+            return Optional.empty();
+        }
+    }
+
     public void write(T value) {
         try {
             PrivateFile.createDirectory(Objects.requireNonNull(path.getParent()));

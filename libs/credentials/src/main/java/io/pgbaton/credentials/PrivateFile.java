@@ -3,6 +3,7 @@ package io.pgbaton.credentials;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -30,6 +31,10 @@ public final class PrivateFile {
     /// Atomically replaces `file`. A reader sees either the old or the new content, even after a power failure.
     public static void write(Path file, byte[] content) throws IOException {
         replace(file, content, OWNER_ONLY);
+    }
+
+    public static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /// Appends to a file, creating it if necessary.

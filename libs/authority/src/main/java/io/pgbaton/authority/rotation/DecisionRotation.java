@@ -124,8 +124,7 @@ public record DecisionRotation(SecurityDirectory fleet, InstantSource clock) imp
         List<BigInteger> older =
                 new ArrayList<>(Files.exists(former(component)) ? serials(former(component)) : List.of());
         if (Files.isDirectory(fleet.authority().issued())) {
-            X509Certificate current =
-                    PemFile.certificates(component.decisions().certificate()).getFirst();
+            X509Certificate current = PemFile.certificate(component.decisions().certificate());
             List<BigInteger> next =
                     hasNext(component) ? serials(component.nextDecisions().certificate()) : List.of();
             Identity.of(current).stream()

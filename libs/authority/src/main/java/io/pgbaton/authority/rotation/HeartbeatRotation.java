@@ -5,9 +5,7 @@ import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.credentials.HeartbeatKeys;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -38,7 +36,7 @@ public record HeartbeatRotation(SecurityDirectory fleet, InstantSource clock) im
                 : new RotationStep.Due(
                         "create a new heartbeat key, which is not used for signing yet", KeyRotation.unchecked(() -> {
                             HeartbeatKeys next = HeartbeatKeys.create();
-                            write(files().nextHeartbeatKeys(), next);
+                            PrivateFile.write(files().nextHeartbeatKeys(), next.format());
                             distribute(currentKeys().followedBy(next));
                         }));
     }
@@ -79,12 +77,8 @@ public record HeartbeatRotation(SecurityDirectory fleet, InstantSource clock) im
     }
 
     private void distribute(HeartbeatKeys keys) throws IOException {
-        write(files().heartbeatKeys(), keys);
+        PrivateFile.write(files().heartbeatKeys(), keys.format());
         fleet.refreshComponents();
-    }
-
-    private static void write(Path file, HeartbeatKeys keys) throws IOException {
-        PrivateFile.write(file, keys.format().getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.pgbaton.authority.rotation;
 
+import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
 import java.io.IOException;
@@ -7,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 
 /// The three steps of a key rotation. Each step is idempotent.
@@ -14,6 +17,15 @@ public interface KeyRotation {
 
     /// Twice the interval at which components poll for changes.
     Duration PROPAGATION_TIME = RenewalSchedule.POLL_INTERVAL.multipliedBy(2);
+
+    /// Returns the rotation of each key, by the key's name in `pgbaton security rotate`.
+    static Map<String, KeyRotation> all(SecurityDirectory fleet, InstantSource clock) {
+        return Map.of(
+                "authority", new CaRotation(fleet, clock),
+                "decisions", new DecisionRotation(fleet, clock),
+                "heartbeats", new HeartbeatRotation(fleet, clock),
+                "tokens", new TokenRotation(fleet, clock));
+    }
 
     /// Creates the new key and distributes it.
     RotationStep prepare();

@@ -9,7 +9,6 @@ import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -30,9 +29,8 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
         if (!Files.exists(fleet.authority().tokenCertificate())) {
             return List.of();
         }
-        BigInteger current = PemFile.certificates(fleet.authority().tokenCertificate())
-                .getFirst()
-                .getSerialNumber();
+        BigInteger current =
+                PemFile.certificate(fleet.authority().tokenCertificate()).getSerialNumber();
         return new IssuedCertificates(fleet.authority())
                 .valid(issuer().identity(), clock.instant()).stream()
                         .map(X509Certificate::getSerialNumber)
@@ -48,8 +46,7 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
             return Files.exists(marker)
                     && Files.readString(marker)
                             .equals(IssuedCertificates.hex(
-                                    PemFile.certificates(fleet.authority().tokenCertificate())
-                                            .getFirst()
+                                    PemFile.certificate(fleet.authority().tokenCertificate())
                                             .getSerialNumber()));
         } catch (IOException e) {
             throw new CredentialsException("failed to read " + marker + ": " + e.getMessage());
@@ -68,8 +65,7 @@ public record TokenRotation(SecurityDirectory fleet, InstantSource clock) implem
                 : new RotationStep.Due(
                         "sign new tokens with a new key; existing tokens remain valid", KeyRotation.unchecked(() -> {
                             String serial = IssuedCertificates.hex(issuer().replaceKey());
-                            PrivateFile.write(
-                                    fleet.authority().tokenRotation(), serial.getBytes(StandardCharsets.US_ASCII));
+                            PrivateFile.write(fleet.authority().tokenRotation(), serial);
                         }));
     }
 

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The host names and IP addresses in a TLS server certificate.
 public final class CertificateHosts {
@@ -22,6 +23,11 @@ public final class CertificateHosts {
     private static final Set<Integer> NAMES_AND_ADDRESSES = Set.of(2, 7); // RFC 5280: dNSName, iPAddress
 
     private CertificateHosts() {}
+
+    /// Returns `hosts`, followed by the loopback names.
+    public static List<String> withLocal(List<String> hosts) {
+        return Stream.concat(hosts.stream(), LOCAL.stream()).distinct().toList();
+    }
 
     /// Whether `host` is an IP address literal.
     public static boolean isAddress(String host) {

@@ -8,8 +8,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/// A single-use token that enrolls one node. `pgbaton security join` prints it and `pgbaton node enrol` consumes
-/// it.
+/// A token of `pgbaton security join`, which enrolls one node, or of `pgbaton token join`, which admits hosts.
 ///
 /// @param issuer the comma-separated URLs of the failover service that accepts it
 /// @param authority the SHA-256 fingerprint of the CA certificate, with which a new host authenticates the service

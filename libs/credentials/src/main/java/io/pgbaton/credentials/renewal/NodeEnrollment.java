@@ -13,7 +13,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -25,18 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// with a failover service certificate from that CA.
 public record NodeEnrollment(JoinToken token) {
 
-    public sealed interface Outcome {}
-
-    public record Enrolled(Identity identity, Instant until) implements Outcome {}
-
-    /// `unreachable` is true if no service responded, in which case the enrollment can be repeated.
-    public record NotEnrolled(String reason, boolean unreachable) implements Outcome {}
-
     /// The node identity in the host's agent.conf.
     public record ConfiguredNode(ClusterId cluster, NodeId node) {}
 
     /// Enrolls the node and writes all its credentials. `hosts` are the node's host names and addresses.
-    public Outcome join(Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory) {
+    public void join(Optional<ConfiguredNode> configured, List<String> hosts, CredentialsDirectory directory)
+            throws Failure {
         try {
             IssuerClient issuer = verifiedIssuer();
             PendingKey pending = PendingKey.in(directory);
@@ -52,14 +45,13 @@ public record NodeEnrollment(JoinToken token) {
             if (reply instanceof IssuerClient.Refused && !retry) {
                 pending.delete();
             }
-            Outcome outcome = write(valueOf(reply), pair, directory);
+            boolean written = write(valueOf(reply), pair, directory);
             pending.delete();
-            return outcome;
-        } catch (Failure e) {
-            return new NotEnrolled(String.valueOf(e.getMessage()), e.isUnreachable());
+            if (!written) {
+                throw new Failure("the failover service returned a certificate that does not match the request", false);
+            }
         } catch (GeneralSecurityException | IOException e) {
-            return new NotEnrolled(
-                    "failed to write the credentials to " + directory.path() + ": " + e.getMessage(), false);
+            throw new Failure("failed to write the credentials to " + directory.path() + ": " + e.getMessage(), false);
         }
     }
 
@@ -68,7 +60,7 @@ public record NodeEnrollment(JoinToken token) {
         return valueOf(verifiedIssuer().admit(new AdmissionRequest(token.id(), token.secret(), applicant, dryRun)));
     }
 
-    /// A request that was refused or got no response.
+    /// A request that was refused or got no response. If the service was unreachable, it can be repeated.
     public static final class Failure extends Exception {
         private final boolean unreachable;
 
@@ -109,20 +101,19 @@ public record NodeEnrollment(JoinToken token) {
         }
     }
 
-    private Outcome write(IssuedCredentials issued, KeyPair pair, CredentialsDirectory directory)
+    /// Returns false if the certificate does not match the request.
+    private boolean write(IssuedCredentials issued, KeyPair pair, CredentialsDirectory directory)
             throws CertificateException, IOException {
         List<X509Certificate> certificates = IssuedCredentials.read(issued.certificates());
         Optional<Identity> identity = certificates.stream().findFirst().flatMap(Identity::of);
         if (identity.isEmpty() || !new Credentials.CertifiedKey(certificates, pair.getPrivate()).keyMatches()) {
-            return new NotEnrolled(
-                    "the failover service returned a certificate that does not match the request", false);
+            return false;
         }
 
         issued.writeTrust(directory);
         PemFile.write(directory.issuer(), token.issuer() + "\n");
         directory.tls().replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(certificates.getFirst()));
-        return new Enrolled(
-                identity.get(), certificates.getFirst().getNotAfter().toInstant());
+        return true;
     }
 
     /// Accepts any server. Used only to download CA certificates, which are then checked against the token's
