@@ -1,28 +1,25 @@
 package io.pgbaton.cli.adopt;
 
+import io.pgbaton.cli.host.LocalInstallation;
+import io.pgbaton.cli.host.ProcessResult;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeoutException;
 
 /// Runs `pgbaton-agent` from the same installation, because only the agent can query PostgreSQL.
-final class AgentProgram {
+record AgentProgram(Path program) {
 
-    private static final long TIMEOUT_SECONDS = 120;
-
-    private final Path program;
-
-    private AgentProgram(Path program) {
-        this.program = program;
-    }
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /// Locates the agent through `PGBATON_HOME`, which the launcher script sets.
     static AgentProgram of(Map<String, String> environment) {
@@ -58,33 +55,17 @@ final class AgentProgram {
         List<String> command = new ArrayList<>(asOwner(dataDirectory));
         command.add(program.toString());
         command.addAll(List.of(options));
-        Path output = null;
-        Path errors = null;
         try {
-            output = Files.createTempFile("pgbaton-adopt-", ".out");
-            errors = Files.createTempFile("pgbaton-adopt-", ".err");
-            Process process = new ProcessBuilder(command)
-                    .redirectOutput(output.toFile())
-                    .redirectError(errors.toFile())
-                    .start();
-            process.getOutputStream().close();
-            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new CommandFailed(
-                        ExitCode.CONNECTION, program + " did not respond within " + TIMEOUT_SECONDS + " s");
+            ProcessResult result = ProcessResult.of(new ProcessBuilder(command), "", TIMEOUT);
+            if (!result.succeeded()) {
+                throw failed(result.status(), result.err());
             }
-            if (process.exitValue() != 0) {
-                throw failed(process.exitValue(), Files.readString(errors));
-            }
-            return Files.readAllBytes(output);
+            return result.out().getBytes(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw CommandFailed.badConfig("cannot run " + program + ": " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailed(ExitCode.INTERNAL, "interrupted");
-        } finally {
-            remove(output);
-            remove(errors);
+        } catch (TimeoutException _) {
+            throw new CommandFailed(
+                    ExitCode.CONNECTION, program + " did not respond within " + TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -98,7 +79,7 @@ final class AgentProgram {
     }
 
     private static List<String> asOwner(String dataDirectory) {
-        if (dataDirectory.isEmpty() || !System.getProperty("user.name", "").equals("root")) {
+        if (dataDirectory.isEmpty() || !LocalInstallation.isRoot()) {
             return List.of();
         }
         try {
@@ -106,16 +87,6 @@ final class AgentProgram {
             return owner.equals("root") ? List.of() : List.of("runuser", "-u", owner, "--");
         } catch (IOException e) {
             return List.of();
-        }
-    }
-
-    private static void remove(@Nullable Path file) {
-        try {
-            if (file != null) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            // A small leftover in the temporary directory is harmless.
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.daemon;
 
+import io.pgbaton.cli.host.ProcessResult;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import java.io.File;
@@ -8,8 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// A service manager command, run with `sh` as the current user. Output goes to a file instead of a pipe, because a
 /// daemon that the command starts could keep a pipe open indefinitely.
@@ -20,42 +20,31 @@ record ShellCommand(String command) {
         try {
             Path output = Files.createTempFile("pgbaton-service", ".out");
             try {
-                finish(start(output), output, timeout);
+                run(output, timeout);
             } finally {
                 Files.deleteIfExists(output);
             }
+        } catch (TimeoutException _) {
+            throw failed("did not finish within " + timeout.toSeconds() + " s");
         } catch (IOException e) {
             throw failed("cannot be run: " + e.getMessage());
         }
     }
 
-    private Process start(Path output) throws IOException {
-        return new ProcessBuilder(List.of("sh", "-c", command))
+    private void run(Path output, Duration timeout) throws IOException, TimeoutException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(output.toFile())
-                .redirectErrorStream(true)
-                .start();
-    }
-
-    private void finish(Process process, Path output, Duration timeout) throws IOException {
-        try {
-            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroy();
-                throw failed("did not finish within " + timeout.toSeconds() + " s");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            process.destroy();
-            throw failed("was interrupted");
-        }
-        if (process.exitValue() != 0) {
+                .redirectErrorStream(true);
+        ProcessResult result = ProcessResult.of(shell, "", timeout);
+        if (!result.succeeded()) {
             String last = new String(Files.readAllBytes(output), StandardCharsets.UTF_8)
                     .strip()
                     .lines()
                     .reduce((first, second) -> second)
                     .map(line -> ": " + line)
                     .orElse("");
-            throw failed("exited with status " + process.exitValue() + last);
+            throw failed("exited with status " + result.status() + last);
         }
     }
 

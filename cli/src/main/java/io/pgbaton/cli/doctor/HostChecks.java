@@ -4,6 +4,7 @@ import io.pgbaton.cli.daemon.AgentHealthProbe;
 import io.pgbaton.cli.host.HostCommand;
 import io.pgbaton.cli.host.HostFiles;
 import io.pgbaton.cli.host.LocalInstallation;
+import io.pgbaton.cli.host.ProcessResult;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
@@ -78,7 +79,7 @@ record HostChecks(Session session, LocalInstallation installation) {
     private List<Checkup> agent(AgentConf conf) {
         String user = conf.setting("data_directory")
                 .map(data -> HostCommand.of("stat", "-Lc", "%U", data).attempt())
-                .filter(HostCommand.Output::succeeded)
+                .filter(ProcessResult::succeeded)
                 .map(owner -> owner.out().strip())
                 .orElse("postgres");
         List<Checkup> results = new ArrayList<>(

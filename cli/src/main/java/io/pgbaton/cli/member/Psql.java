@@ -1,62 +1,36 @@
 package io.pgbaton.cli.member;
 
+import io.pgbaton.cli.host.ProcessResult;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
 
 /// Runs a SQL script with `psql` in a single transaction.
 record Psql(String program, String conninfo) {
 
-    private static final int TIMEOUT_SECONDS = 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int CONNECTION_FAILED = 2;
 
     void run(String script) {
+        ProcessBuilder psql =
+                new ProcessBuilder(program, "-X", "-q", "-w", "-1", "-v", "ON_ERROR_STOP=1", "-f", "-", "-d", conninfo);
+        psql.environment().putIfAbsent("PGCONNECT_TIMEOUT", "5");
         try {
-            Path file = Files.createTempFile("pgbaton-roles", ".sql");
-            Path output = Files.createTempFile("pgbaton-roles", ".out");
-            try {
-                Files.writeString(file, script);
-                finish(start(file, output), output);
-            } finally {
-                Files.deleteIfExists(file);
-                Files.deleteIfExists(output);
-            }
+            requireSuccess(ProcessResult.of(psql.redirectErrorStream(true), script, TIMEOUT));
+        } catch (TimeoutException _) {
+            throw failed(ExitCode.CONNECTION, "psql did not finish within " + TIMEOUT.toSeconds() + " s");
         } catch (IOException e) {
             throw CommandFailed.badConfig(
                     "cannot run " + program + ": set pg_bindir in agent.conf, or add psql to PATH");
         }
     }
 
-    private Process start(Path script, Path output) throws IOException {
-        ProcessBuilder psql = new ProcessBuilder(List.of(
-                program, "-X", "-q", "-w", "-1", "-v", "ON_ERROR_STOP=1", "-f", script.toString(), "-d", conninfo));
-        psql.environment().putIfAbsent("PGCONNECT_TIMEOUT", "5");
-        return psql.redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-    }
-
-    private void finish(Process psql, Path output) throws IOException {
-        try {
-            if (!psql.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                psql.destroyForcibly();
-                throw failed(ExitCode.CONNECTION, "psql did not finish within " + TIMEOUT_SECONDS + " s");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            psql.destroyForcibly();
-            throw failed(ExitCode.INTERNAL, "interrupted");
-        }
-        if (psql.exitValue() != 0) {
-            String error = firstError(new String(Files.readAllBytes(output), StandardCharsets.UTF_8));
-            throw psql.exitValue() == CONNECTION_FAILED
+    private static void requireSuccess(ProcessResult psql) {
+        if (!psql.succeeded()) {
+            String error = firstError(psql.out());
+            throw psql.status() == CONNECTION_FAILED
                     ? failed(
                             ExitCode.CONNECTION,
                             error + ": run as a database superuser (sudo -u postgres), or use --superuser-conninfo")
@@ -64,7 +38,7 @@ record Psql(String program, String conninfo) {
         }
     }
 
-    /// Returns the first error message, without the name and line number of the temporary script.
+    /// Returns the first error message, without its position in the script.
     private static String firstError(String output) {
         return output.lines()
                 .filter(line -> line.contains("ERROR:") || line.contains("error:") || line.contains("FATAL:"))
