@@ -5,17 +5,16 @@ import io.pgbaton.cli.adopt.AdoptCommand;
 import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
 import io.pgbaton.cli.cluster.ClusterCleanupCommand;
-import io.pgbaton.cli.cluster.ClusterCrosscheckCommand;
 import io.pgbaton.cli.cluster.ClusterEventCommand;
 import io.pgbaton.cli.cluster.ClusterExplainCommand;
 import io.pgbaton.cli.cluster.ClusterHistoryCommand;
 import io.pgbaton.cli.cluster.ClusterLabelCommand;
-import io.pgbaton.cli.cluster.ClusterMatrixCommand;
 import io.pgbaton.cli.cluster.ClusterRemoveCommand;
 import io.pgbaton.cli.cluster.ClusterShowCommand;
 import io.pgbaton.cli.cluster.ClusterTopologyCommand;
 import io.pgbaton.cli.cluster.ClusterWatchCommand;
 import io.pgbaton.cli.cluster.ClusterWhatIfCommand;
+import io.pgbaton.cli.cluster.ConnectivityCommand;
 import io.pgbaton.cli.cluster.FleetShowCommand;
 import io.pgbaton.cli.cluster.FleetWatchCommand;
 import io.pgbaton.cli.cluster.ServicePauseCommand;
@@ -25,15 +24,10 @@ import io.pgbaton.cli.daemon.DaemonStartCommand;
 import io.pgbaton.cli.daemon.DaemonStopCommand;
 import io.pgbaton.cli.doctor.DoctorCommand;
 import io.pgbaton.cli.doctor.SupportBundleCommand;
-import io.pgbaton.cli.help.BashCompletionCommand;
-import io.pgbaton.cli.help.FishCompletionCommand;
-import io.pgbaton.cli.help.ZshCompletionCommand;
+import io.pgbaton.cli.help.CompletionCommand;
 import io.pgbaton.cli.member.PrimaryRegisterCommand;
-import io.pgbaton.cli.member.PrimaryUnregisterCommand;
-import io.pgbaton.cli.member.StandbyRegisterCommand;
-import io.pgbaton.cli.member.StandbyUnregisterCommand;
-import io.pgbaton.cli.member.WitnessRegisterCommand;
-import io.pgbaton.cli.member.WitnessUnregisterCommand;
+import io.pgbaton.cli.member.RegisterCommand;
+import io.pgbaton.cli.member.UnregisterCommand;
 import io.pgbaton.cli.node.NodeCheckCommand;
 import io.pgbaton.cli.node.NodeReinitCommand;
 import io.pgbaton.cli.node.NodeRejoinCommand;
@@ -83,6 +77,8 @@ import io.pgbaton.cli.standby.StandbyFollowCommand;
 import io.pgbaton.cli.standby.StandbyPromoteCommand;
 import io.pgbaton.cli.standby.StandbySwitchoverCommand;
 import java.util.List;
+import java.util.function.Supplier;
+import picocli.CommandLine;
 
 /// Lists every command.
 final class CommandCatalog {
@@ -90,6 +86,7 @@ final class CommandCatalog {
     private CommandCatalog() {}
 
     static void addTo(CommandTree tree) {
+        Supplier<CommandLine> fullTree = () -> CommandTree.full(new GlobalOptions());
         tree.command("init", InitCommand::new);
         tree.command("join", JoinCommand::new);
         tree.command("adopt", AdoptCommand::new);
@@ -111,8 +108,8 @@ final class CommandCatalog {
                 new Entry("history", ClusterHistoryCommand::new),
                 new Entry("explain", ClusterExplainCommand::new),
                 new Entry("what-if", ClusterWhatIfCommand::new),
-                new Entry("matrix", ClusterMatrixCommand::new),
-                new Entry("crosscheck", ClusterCrosscheckCommand::new),
+                new Entry("matrix", ConnectivityCommand.Matrix::new),
+                new Entry("crosscheck", ConnectivityCommand.Crosscheck::new),
                 new Entry("config", ClusterConfigCommand::new),
                 new Entry("restart", ClusterRestartCommand::new),
                 new Entry("label", ClusterLabelCommand::new),
@@ -122,18 +119,9 @@ final class CommandCatalog {
         tree.object(
                 "completion",
                 "Generate a shell completion script",
-                new Entry(
-                        "bash",
-                        commandSession -> new BashCompletionCommand(
-                                commandSession, () -> CommandTree.full(new GlobalOptions(), commandSession))),
-                new Entry(
-                        "zsh",
-                        commandSession -> new ZshCompletionCommand(
-                                commandSession, () -> CommandTree.full(new GlobalOptions(), commandSession))),
-                new Entry(
-                        "fish",
-                        commandSession -> new FishCompletionCommand(
-                                commandSession, () -> CommandTree.full(new GlobalOptions(), commandSession))));
+                new Entry("bash", () -> new CompletionCommand.Bash(fullTree)),
+                new Entry("zsh", () -> new CompletionCommand.Zsh(fullTree)),
+                new Entry("fish", () -> new CompletionCommand.Fish(fullTree)));
         tree.object(
                 "daemon",
                 "Control the agent on this host (status, pause and unpause are aliases for the service commands)",
@@ -185,7 +173,7 @@ final class CommandCatalog {
                 List.of("primary", "master"),
                 "Manage the primary of a cluster",
                 new Entry("register", PrimaryRegisterCommand::new),
-                new Entry("unregister", PrimaryUnregisterCommand::new),
+                new Entry("unregister", UnregisterCommand.Primary::new),
                 Entry.alias("check", NodeCheckCommand::new),
                 Entry.alias("status", NodeStatusCommand::new));
         tree.object(
@@ -215,8 +203,8 @@ final class CommandCatalog {
                 "standby",
                 "Manage the standbys of a cluster",
                 new Entry("clone", StandbyCloneCommand::new),
-                new Entry("register", StandbyRegisterCommand::new),
-                new Entry("unregister", StandbyUnregisterCommand::new),
+                new Entry("register", RegisterCommand.Standby::new),
+                new Entry("unregister", UnregisterCommand.Standby::new),
                 new Entry("promote", StandbyPromoteCommand::new),
                 new Entry("follow", StandbyFollowCommand::new),
                 new Entry("switchover", StandbySwitchoverCommand::new),
@@ -232,7 +220,7 @@ final class CommandCatalog {
         tree.object(
                 "witness",
                 "Manage the witnesses of a cluster",
-                new Entry("register", WitnessRegisterCommand::new),
-                new Entry("unregister", WitnessUnregisterCommand::new));
+                new Entry("register", RegisterCommand.Witness::new),
+                new Entry("unregister", UnregisterCommand.Witness::new));
     }
 }

@@ -1,13 +1,12 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cli.session.GlobalOptions;
-import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,36 +14,34 @@ import picocli.CommandLine.Model.CommandSpec;
 /// Builds the tree of commands. Each command is an object (`cluster`) followed by a verb (`show`).
 final class CommandTree {
 
-    private final Session session;
     private final Predicate<String> wanted;
     private final CommandLine root;
 
-    private CommandTree(GlobalOptions options, Session session, Predicate<String> wanted) {
-        this.session = session;
+    private CommandTree(GlobalOptions options, Predicate<String> wanted) {
         this.wanted = wanted;
         this.root = new CommandLine(options);
     }
 
     /// Returns the complete tree with help text, for `--help`, shell completion and usage errors.
-    static CommandLine full(GlobalOptions options, Session session) {
-        return Help.decorate(new CommandTree(options, session, name -> true).objects());
+    static CommandLine full(GlobalOptions options) {
+        return Help.decorate(new CommandTree(options, name -> true).objects());
     }
 
     /// Returns only the objects and verbs that occur in `words`, without help text. Building the options of every
     /// verb would dominate startup time.
-    static CommandLine matching(Set<String> words, GlobalOptions options, Session session) {
-        return new CommandTree(options, session, words::contains).objects();
+    static CommandLine matching(Set<String> words, GlobalOptions options) {
+        return new CommandTree(options, words::contains).objects();
     }
 
     /// A verb. `aliases` must match the aliases that its command class declares.
-    record Entry(String name, Function<Session, Verb> factory, List<String> aliases, boolean hidden) {
+    record Entry(String name, Supplier<Verb> factory, List<String> aliases, boolean hidden) {
 
-        Entry(String name, Function<Session, Verb> factory, String... aliases) {
+        Entry(String name, Supplier<Verb> factory, String... aliases) {
             this(name, factory, List.of(aliases), false);
         }
 
         /// Creates a hidden entry for another object's verb that repmgr also accepts here.
-        static Entry alias(String name, Function<Session, Verb> factory) {
+        static Entry alias(String name, Supplier<Verb> factory) {
             return new Entry(name, factory, List.of(), true);
         }
 
@@ -59,9 +56,9 @@ final class CommandTree {
         return root.setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    void command(String name, Function<Session, Verb> factory) {
+    void command(String name, Supplier<Verb> factory) {
         if (wanted.test(name)) {
-            root.addSubcommand(name, new CommandLine(factory.apply(session)));
+            root.addSubcommand(name, new CommandLine(factory.get()));
         }
     }
 
@@ -87,7 +84,7 @@ final class CommandTree {
                 names.getFirst(), object, names.subList(1, names.size()).toArray(String[]::new));
         for (Entry verb : verbs) {
             if (verb.matches(wanted)) {
-                CommandLine line = new CommandLine(verb.factory().apply(session));
+                CommandLine line = new CommandLine(verb.factory().get());
                 line.getCommandSpec().usageMessage().hidden(verb.hidden());
                 object.addSubcommand(verb.name(), line);
             }

@@ -60,7 +60,7 @@ public final class Main {
         GlobalOptions options = new GlobalOptions();
         Session session = new Session(options, process);
         try {
-            return execute(parse(options, session, RepmgrCompatibility.hostOrHelp(arguments)), options, session);
+            return execute(parse(options, RepmgrCompatibility.hostOrHelp(arguments)), options, session);
         } catch (ParameterException e) {
             String help = e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
             return fail(ExitCode.BAD_CONFIG, usageError(e) + " (see " + help + ")");
@@ -76,18 +76,17 @@ public final class Main {
     }
 
     /// Parses with a minimal command tree, and falls back to the full tree only for help and usage errors.
-    private ParseResult parse(GlobalOptions options, Session session, String... arguments) {
+    private ParseResult parse(GlobalOptions options, String... arguments) {
         try {
             Set<String> words = new HashSet<>(Arrays.asList(arguments));
-            ParseResult parsed =
-                    last(CommandTree.matching(words, options, session).parseArgs(arguments));
+            ParseResult parsed = last(CommandTree.matching(words, options).parseArgs(arguments));
             if (isRunnable(parsed, options)) {
                 return parsed;
             }
         } catch (ParameterException _) {
             // Reported below, where the full tree can suggest alternatives.
         }
-        CommandLine fullTree = CommandTree.full(options, session);
+        CommandLine fullTree = CommandTree.full(options);
         fullTree.setColorScheme(
                 CommandLine.Help.defaultColorScheme(screen().terminal().colored() ? Ansi.ON : Ansi.OFF));
         try {
@@ -97,7 +96,7 @@ public final class Main {
             if (verbFirst.equals(Arrays.asList(arguments))) {
                 throw e;
             }
-            return parse(options, session, verbFirst.toArray(String[]::new));
+            return parse(options, verbFirst.toArray(String[]::new));
         }
     }
 
@@ -127,7 +126,7 @@ public final class Main {
         }
         if (command.getCommand() instanceof Verb verb) {
             options.warnIfIgnored(session, verb);
-            return verb.call();
+            return verb.call(session);
         }
         if (options.isVersionNumber()) {
             screen().out().println(Version.number());

@@ -32,8 +32,6 @@ import picocli.CommandLine.Option;
         })
 public final class AdoptCommand implements Verb {
 
-    private final Session session;
-
     @Option(
             names = "--bus",
             paramLabel = "HOST:PORT[,...]",
@@ -95,17 +93,13 @@ public final class AdoptCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public AdoptCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.PROMOTION_FAIL, ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (undo && finish) {
             throw CommandFailed.badConfig("--undo and --finish cannot be used together");
         }

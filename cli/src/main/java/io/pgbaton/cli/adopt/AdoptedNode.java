@@ -22,11 +22,7 @@ record AdoptedNode(ConfLines repmgr, ConfLines agent, AgentProgram program) {
     }
 
     String dataDirectory() {
-        try {
-            return RepmgrConf.read(repmgr.file()).getOrDefault("data_directory", "");
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
-        }
+        return CommandFailed.validated(() -> RepmgrConf.read(repmgr.file()).getOrDefault("data_directory", ""));
     }
 
     /// Returns the cluster name from the command line, or else from the existing agent.conf.

@@ -1,6 +1,7 @@
 package io.pgbaton.cli.adopt;
 
 import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Path;
@@ -80,11 +81,6 @@ record AgentConfText(Deployment deployment, Survey survey) {
         if (value.contains("\n") || value.contains("\r")) {
             throw CommandFailed.badConfig(name + " contains a line break, which agent.conf cannot hold: remove it");
         }
-        text.append(name)
-                .append("='")
-                .append(value.replace("'", "''"))
-                .append('\'')
-                .append(note)
-                .append('\n');
+        text.append(name + "=" + AgentConf.quoted(value) + note + "\n");
     }
 }

@@ -3,8 +3,6 @@ package io.pgbaton.cli.adopt;
 import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -21,20 +19,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Completes a migration: registers the primary and waits until the other repmgr nodes have joined the cluster.
-final class FinishAdoption {
+record FinishAdoption(Session session, AdoptedNode adopted, RequestOptions options) {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-
-    private final Session session;
-    private final AdoptedNode adopted;
-    private final RequestOptions options;
-
-    FinishAdoption(Session session, AdoptedNode adopted, RequestOptions options) {
-        this.session = session;
-        this.adopted = adopted;
-        this.options = options;
-    }
 
     ExitCode call() {
         ClusterId cluster = adopted.cluster(session);
@@ -63,7 +51,7 @@ final class FinishAdoption {
 
     private void printResult(Finished finished) {
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(finished));
+            session.printJson(finished);
         } else if (!finished.dryRun()) {
             SurveyText text = new SurveyText(session);
             text.line(finished.cluster() + " is managed by pgbaton: "
@@ -103,16 +91,19 @@ final class FinishAdoption {
                 cluster,
                 new Request.RegisterPrimary(primary.id()),
                 DEFAULT_TIMEOUT);
-        new NodeRequest(request, ExitCode.PROMOTION_FAIL, "node " + primary.id() + " is primary of " + cluster)
-                .refusedWith(ExitCode.PROMOTION_FAIL)
-                .run(RequestRunner.nested(session, failover, options));
+        RequestRunner.nested(session, failover, options)
+                .run(
+                        request,
+                        ExitCode.PROMOTION_FAIL,
+                        ExitCode.PROMOTION_FAIL,
+                        "node " + primary.id() + " is primary of " + cluster);
     }
 
     private String awaitMembers(ClusterId cluster, Survey survey, FailoverClient failover) {
         long deadline = System.nanoTime() + options.timeout(DEFAULT_TIMEOUT).toNanos();
         List<Survey.Registered> missing = missing(failover.view(cluster), survey);
         while (!missing.isEmpty() && System.nanoTime() < deadline) {
-            pause();
+            RequestRunner.pause(POLL_INTERVAL);
             missing = missing(failover.view(cluster), survey);
         }
         return missing.stream().map(Survey.Registered::name).collect(Collectors.joining(", "));
@@ -126,15 +117,6 @@ final class FinishAdoption {
         return active(survey).stream()
                 .filter(node -> view.member(node.id()).isEmpty())
                 .toList();
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(POLL_INTERVAL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailed(ExitCode.INTERNAL, "interrupted; the registration continues in the background");
-        }
     }
 
     private static CommandFailed notReady(String line) {

@@ -2,7 +2,6 @@ package io.pgbaton.cli.adopt;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.security.EnrolledNode;
 import io.pgbaton.cli.security.HostEnrollment;
@@ -97,7 +96,7 @@ final class PrepareAdoption {
     private void printResult(Survey survey, boolean written, List<String> next) {
         if (options.isJson()) {
             Prepared all = new Prepared(survey, adopted.agent().file().toString(), written, next);
-            session.screen().out().println(JsonText.of(all));
+            session.printJson(all);
         } else {
             text.steps(next);
         }

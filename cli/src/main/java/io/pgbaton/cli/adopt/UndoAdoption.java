@@ -16,19 +16,7 @@ import java.util.stream.Stream;
 
 /// Removes agent.conf and any file that the agent's guard left behind. Not possible after the cluster is
 /// registered.
-final class UndoAdoption {
-
-    private final Session session;
-    private final AdoptedNode adopted;
-    private final RequestOptions options;
-    private final boolean force;
-
-    UndoAdoption(Session session, AdoptedNode adopted, RequestOptions options, boolean force) {
-        this.session = session;
-        this.adopted = adopted;
-        this.options = options;
-        this.force = force;
-    }
+record UndoAdoption(Session session, AdoptedNode adopted, RequestOptions options, boolean force) {
 
     ExitCode call() {
         ConfLines agent = adopted.agent();
@@ -113,11 +101,7 @@ final class UndoAdoption {
     record Undone(String file, boolean removed) {}
 
     private void report(String line, boolean removed) {
-        session.screen()
-                .out()
-                .println(
-                        options.isJson()
-                                ? JsonText.of(new Undone(adopted.agent().file().toString(), removed))
-                                : line);
+        session.print(
+                options.isJson() ? JsonText.of(new Undone(adopted.agent().file().toString(), removed)) : line);
     }
 }

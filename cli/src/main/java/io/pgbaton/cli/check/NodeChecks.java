@@ -17,21 +17,10 @@ import java.util.stream.Collectors;
 
 /// Checks one node, using the monitor's status and the node's agent. A check that needs the agent is UNKNOWN if the
 /// agent is unreachable.
-public final class NodeChecks {
+public record NodeChecks(
+        ClusterStatus cluster, NodeStatus node, Optional<AgentClient.Node> agent, Thresholds thresholds) {
 
     private static final String SLOT = "repmgr_slot_";
-
-    private final ClusterStatus cluster;
-    private final NodeStatus node;
-    private final Optional<AgentClient.Node> agent;
-    private final Thresholds thresholds;
-
-    public NodeChecks(ClusterStatus cluster, NodeStatus node, Optional<AgentClient.Node> agent, Thresholds thresholds) {
-        this.cluster = cluster;
-        this.node = node;
-        this.agent = agent;
-        this.thresholds = thresholds;
-    }
 
     public CheckResult run(Check check) {
         boolean fromAgent = check == Check.ARCHIVE_READY || check == Check.SLOTS;
@@ -47,7 +36,7 @@ public final class NodeChecks {
             case SLOTS -> slots();
             case MISSING_SLOTS -> missingSlots();
             case LEASE -> lease();
-            case AGENT -> agent();
+            case AGENT -> heartbeat();
         };
     }
 
@@ -207,7 +196,7 @@ public final class NodeChecks {
                 : CheckResult.critical("the primary holds no lease and does not accept writes");
     }
 
-    private CheckResult agent() {
+    private CheckResult heartbeat() {
         long age = node.reported().ageMillis();
         boolean silent = age < 0 || node.status().contains("unreachable");
         String details =

@@ -43,49 +43,40 @@ public final class FailoverClient {
     public record Submission(RequestId id, String by, boolean dryRun, Request.Wish wish) {}
 
     public RequestStatus submit(ClusterId cluster, Submission submission) {
-        return service.post("/api/v1/clusters/" + cluster + "/requests", submission)
-                .orThrow()
-                .as(RequestStatus.class);
+        return service.post("/api/v1/clusters/" + cluster + "/requests", submission, RequestStatus.class);
     }
 
     /// Returns empty if the service does not know the request, as when it is still replaying its topics after a
     /// restart.
     public Optional<RequestStatus> status(RequestId id) {
-        ServiceResponse response = service.get("/api/v1/requests/" + id);
-        return response.status() == 404
-                ? Optional.empty()
-                : Optional.of(response.orThrow().as(RequestStatus.class));
+        return service.find("/api/v1/requests/" + id, RequestStatus.class);
     }
 
     /// Starts an operation unless it is a dry run, and returns its plan.
     public OperationStatus start(OperationRequest request) {
-        return service.post("/api/v1/operations", request).orThrow().as(OperationStatus.class);
+        return service.post("/api/v1/operations", request, OperationStatus.class);
     }
 
     /// Returns empty if the service does not know the operation, as just after its start.
     public Optional<OperationStatus> operation(RequestId id) {
-        ServiceResponse response = service.get("/api/v1/operations/" + id);
-        return response.status() == 404
-                ? Optional.empty()
-                : Optional.of(response.orThrow().as(OperationStatus.class));
+        return service.find("/api/v1/operations/" + id, OperationStatus.class);
     }
 
     public List<OperationStatus> operations() {
-        return List.of(service.get("/api/v1/operations").orThrow().as(OperationStatus[].class));
+        return List.of(service.get("/api/v1/operations", OperationStatus[].class));
     }
 
     public RequestStatus signal(RequestId operation, OperationControl.Signal signal, String by) {
         return service.post(
-                        "/api/v1/operations/" + operation + "/signals",
-                        Map.of(
-                                "signal",
-                                signal.word(),
-                                "by",
-                                by,
-                                "id",
-                                UUID.randomUUID().toString()))
-                .orThrow()
-                .as(RequestStatus.class);
+                "/api/v1/operations/" + operation + "/signals",
+                Map.of(
+                        "signal",
+                        signal.word(),
+                        "by",
+                        by,
+                        "id",
+                        UUID.randomUUID().toString()),
+                RequestStatus.class);
     }
 
     public List<ClusterConfiguration> parameters(FleetSelector selector) {
@@ -94,7 +85,7 @@ public final class FailoverClient {
                 selector.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
         String query = "?name=" + String.join(",", selector.patterns()) + parameter("labels", labels)
                 + (place == null ? "" : parameter("location", place.location()) + parameter("host", place.host()));
-        return List.of(service.get("/api/v1/parameters" + query).orThrow().as(ClusterConfiguration[].class));
+        return List.of(service.get("/api/v1/parameters" + query, ClusterConfiguration[].class));
     }
 
     private static String parameter(String name, @Nullable String value) {
@@ -120,21 +111,17 @@ public final class FailoverClient {
     }
 
     public KafkaReport requiredKafkaReport() {
-        return service.get("/api/v1/ownership").orThrow().as(KafkaReport.class);
+        return service.get("/api/v1/ownership", KafkaReport.class);
     }
 
     /// Returns the explanations of recent decisions about a cluster.
     public List<Explanation> explanations(ClusterId cluster) {
-        return List.of(service.get("/api/v1/clusters/" + cluster + "/explanations")
-                .orThrow()
-                .as(Explanation[].class));
+        return List.of(service.get("/api/v1/clusters/" + cluster + "/explanations", Explanation[].class));
     }
 
     /// Predicts what would happen if `node` failed now.
     public WhatIf whatIf(ClusterId cluster, NodeId node) {
-        return service.get("/api/v1/clusters/" + cluster + "/what-if?node=" + node)
-                .orThrow()
-                .as(WhatIf.class);
+        return service.get("/api/v1/clusters/" + cluster + "/what-if?node=" + node, WhatIf.class);
     }
 
     public ClusterView view(ClusterId cluster) {

@@ -24,7 +24,6 @@ public final class MonitorClient {
 
     private static final int AUDIT_PAGE_SIZE = 1_000;
     private static final int CLUSTER_PAGE_SIZE = 1_000;
-    private static final int MAX_PAGES = 1_000;
     private static final String LINK = "/api/v1/session/link";
 
     private final ServiceClient service;
@@ -65,10 +64,10 @@ public final class MonitorClient {
 
     /// Returns up to 10,000 open findings.
     public List<ListedFinding> findings(Optional<ClusterId> cluster) {
-        return List.of(service.get("/api/v1/findings?limit=10000"
-                        + cluster.map(name -> "&cluster=" + name).orElse(""))
-                .orThrow()
-                .as(ListedFinding[].class));
+        return List.of(service.get(
+                "/api/v1/findings?limit=10000"
+                        + cluster.map(name -> "&cluster=" + name).orElse(""),
+                ListedFinding[].class));
     }
 
     public PartialList<ClusterStatus> fleet() {
@@ -82,23 +81,13 @@ public final class MonitorClient {
 
     /// Fetches all pages.
     private <T> PartialList<T> clusters(Class<T> type) {
-        List<T> all = new ArrayList<>();
-        List<PartialList.Unreadable> unreadable = new ArrayList<>();
-        Optional<String> next = Optional.of("/api/v1/clusters?limit=" + CLUSTER_PAGE_SIZE);
-        for (int page = 0; next.isPresent() && page < MAX_PAGES; page++) {
-            ServiceResponse response = service.get(next.get()).orThrow();
-            PartialList<T> read = response.each(type);
-            all.addAll(read.all());
-            unreadable.addAll(read.unreadable());
-            next = response.nextPage();
-        }
-        return new PartialList<>(all, unreadable);
+        return service.pages("/api/v1/clusters?limit=" + CLUSTER_PAGE_SIZE, Integer.MAX_VALUE, type);
     }
 
     private record Named(ClusterId cluster) {}
 
     public ClusterStatus cluster(ClusterId cluster) {
-        return service.get("/api/v1/clusters/" + cluster).orThrow().as(ClusterStatus.class);
+        return service.get("/api/v1/clusters/" + cluster, ClusterStatus.class);
     }
 
     /// Returns one cluster as a list, so that an unreadable status does not fail the whole command.
@@ -132,8 +121,7 @@ public final class MonitorClient {
 
     /// Returns matching samples, oldest first.
     public List<HistorySample> history(HistoryFilter filter) {
-        return List.of(
-                service.get("/api/v1/history?" + filter.query()).orThrow().as(HistorySample[].class));
+        return List.of(service.get("/api/v1/history?" + filter.query(), HistorySample[].class));
     }
 
     public List<AuditEntry> newestAudit(int limit) {
@@ -146,12 +134,12 @@ public final class MonitorClient {
     }
 
     private List<AuditEntry> audit(String query) {
-        return List.of(service.get("/api/v1/audit?" + query).orThrow().as(AuditEntry[].class));
+        return List.of(service.get("/api/v1/audit?" + query, AuditEntry[].class));
     }
 
     /// Deletes samples for a few seconds. The response indicates whether any remain.
     public HistoryCleanup.Done cleanUp(HistoryCleanup wanted) {
-        return service.post("/api/v1/history/cleanup", wanted).orThrow().as(HistoryCleanup.Done.class);
+        return service.post("/api/v1/history/cleanup", wanted, HistoryCleanup.Done.class);
     }
 
     /// Selects the samples since `from`, for one standby or for all.

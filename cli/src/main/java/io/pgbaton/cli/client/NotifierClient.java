@@ -5,7 +5,6 @@ import io.pgbaton.contracts.id.ClusterId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,6 @@ public final class NotifierClient {
 
     private static final String SUBSCRIPTIONS = "/api/v1/subscriptions";
     private static final int PAGE_SIZE = 1_000;
-    private static final int MAX_PAGES = 1_000;
 
     private final ServiceClient service;
 
@@ -79,36 +77,19 @@ public final class NotifierClient {
     /// Returns matching rows, newest first.
     public PartialList<LoggedMessage> log(int limit, LogFilter filter) {
         String first = "/api/v1/deliveries?limit=" + Math.min(limit, PAGE_SIZE) + filter.query();
-        return pages(first, limit, LoggedMessage.class);
-    }
-
-    /// Fetches pages until the limit is reached.
-    private <T> PartialList<T> pages(String first, int most, Class<T> type) {
-        List<T> all = new ArrayList<>();
-        List<PartialList.Unreadable> unreadable = new ArrayList<>();
-        Optional<String> next = Optional.of(first);
-        for (int page = 0; next.isPresent() && all.size() < most && page < MAX_PAGES; page++) {
-            ServiceResponse response = service.get(next.get()).orThrow();
-            PartialList<T> read = response.each(type);
-            all.addAll(read.all());
-            unreadable.addAll(read.unreadable());
-            next = response.nextPage();
-        }
-        return new PartialList<>(all.subList(0, Math.min(most, all.size())), unreadable);
+        return service.pages(first, limit, LoggedMessage.class);
     }
 
     public record CheckSummary(int subscriptions, int receivers) {}
 
     /// Validates the text of a subscriptions file, and fails with the first error.
     public CheckSummary check(String yaml) {
-        return service.post("/api/v1/subscriptions/check", Map.of("yaml", yaml))
-                .orThrow()
-                .as(CheckSummary.class);
+        return service.post("/api/v1/subscriptions/check", Map.of("yaml", yaml), CheckSummary.class);
     }
 
     /// Returns the JSON Schema of the subscriptions file.
     public Map<?, ?> schema() {
-        return service.get("/api/v1/subscriptions/schema").orThrow().as(Map.class);
+        return service.get("/api/v1/subscriptions/schema", Map.class);
     }
 
     /// A subscription. `from` is `file` or `rest`. `subscription` is the definition of one that was created through
@@ -123,7 +104,7 @@ public final class NotifierClient {
     public record SubscriptionList(long edition, List<SubscriptionEntry> subscriptions, List<String> complaints) {}
 
     public SubscriptionList listSubscriptions() {
-        return service.get(SUBSCRIPTIONS).orThrow().as(SubscriptionList.class);
+        return service.get(SUBSCRIPTIONS, SubscriptionList.class);
     }
 
     /// The result of a change or dry run. `previews` are the messages that receivers would get.
@@ -171,19 +152,17 @@ public final class NotifierClient {
 
     /// Sends a test message.
     public TestResult test(String target, String by) {
-        return service.post("/api/v1/targets/test", Map.of("target", target, "by", by))
-                .orThrow()
-                .as(TestResult.class);
+        return service.post("/api/v1/targets/test", Map.of("target", target, "by", by), TestResult.class);
     }
 
     /// The message that a receiver would get. `head` contains its headers.
     public record Preview(Map<String, String> head, String body) {}
 
     public Preview preview(String target, String event) {
-        return service.get("/api/v1/targets/preview?target=" + URLEncoder.encode(target, StandardCharsets.UTF_8)
-                        + "&event=" + URLEncoder.encode(event, StandardCharsets.UTF_8))
-                .orThrow()
-                .as(Preview.class);
+        return service.get(
+                "/api/v1/targets/preview?target=" + URLEncoder.encode(target, StandardCharsets.UTF_8) + "&event="
+                        + URLEncoder.encode(event, StandardCharsets.UTF_8),
+                Preview.class);
     }
 
     /// Selects the deliveries to retry. A null component matches everything.
@@ -198,10 +177,7 @@ public final class NotifierClient {
     private record Replayed(int replayed) {}
 
     public int replay(Replay wanted) {
-        return service.post("/api/v1/deliveries/replay", wanted)
-                .orThrow()
-                .as(Replayed.class)
-                .replayed();
+        return service.post("/api/v1/deliveries/replay", wanted, Replayed.class).replayed();
     }
 
     public record OpenIncident(
@@ -217,7 +193,7 @@ public final class NotifierClient {
 
     /// Returns incidents, newest first. Resolved incidents are included only if `all` is true.
     public PartialList<OpenIncident> incidents(boolean all) {
-        return pages("/api/v1/incidents?all=" + all, Integer.MAX_VALUE, OpenIncident.class);
+        return service.pages("/api/v1/incidents?all=" + all, Integer.MAX_VALUE, OpenIncident.class);
     }
 
     public void acknowledge(String incident, String by) {
@@ -246,11 +222,11 @@ public final class NotifierClient {
             @Nullable String labels) {}
 
     public List<Silence> silences() {
-        return List.of(service.get("/api/v1/silences").orThrow().as(Silence[].class));
+        return List.of(service.get("/api/v1/silences", Silence[].class));
     }
 
     public Silence silence(Silence wanted) {
-        return service.post("/api/v1/silences", wanted).orThrow().as(Silence.class);
+        return service.post("/api/v1/silences", wanted, Silence.class);
     }
 
     public void endSilence(String id) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class ServiceClient {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_PAGES = 1_000;
     private static final int CHUNK = 16 * 1024;
 
     private static final int UNAUTHORIZED = 401;
@@ -52,9 +54,41 @@ final class ServiceClient {
         return sendToFirstAvailable(new ApiRequest("GET", path, null, ""));
     }
 
+    /// Returns the response's body, or fails with the service's error message.
+    <T> T get(String path, Class<T> type) {
+        return get(path).orThrow().as(type);
+    }
+
+    /// Returns empty if the resource does not exist.
+    <T> Optional<T> find(String path, Class<T> type) {
+        ServiceResponse response = get(path);
+        return response.status() == 404
+                ? Optional.empty()
+                : Optional.of(response.orThrow().as(type));
+    }
+
+    /// Fetches pages until the limit is reached.
+    <T> PartialList<T> pages(String first, int most, Class<T> type) {
+        List<T> all = new ArrayList<>();
+        List<PartialList.Unreadable> unreadable = new ArrayList<>();
+        Optional<String> next = Optional.of(first);
+        for (int page = 0; next.isPresent() && all.size() < most && page < MAX_PAGES; page++) {
+            ServiceResponse response = get(next.get()).orThrow();
+            PartialList<T> read = response.each(type);
+            all.addAll(read.all());
+            unreadable.addAll(read.unreadable());
+            next = response.nextPage();
+        }
+        return new PartialList<>(all.subList(0, Math.min(most, all.size())), unreadable);
+    }
+
     /// The record carries an ID, so retrying at a second address is idempotent.
     ServiceResponse post(String path, Object record) {
         return sendToFirstAvailable(new ApiRequest("POST", path, record, ""));
+    }
+
+    <T> T post(String path, Object record, Class<T> type) {
+        return post(path, record).orThrow().as(type);
     }
 
     /// Replaces the resource unless it has changed since this `edition`.

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -31,8 +30,6 @@ import picocli.CommandLine.Option;
         })
 public final class ClusterAcceptLossCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -51,12 +48,8 @@ public final class ClusterAcceptLossCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ClusterAcceptLossCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
                 "acceptance of data loss in " + clusterId,
@@ -65,10 +58,10 @@ public final class ClusterAcceptLossCommand implements Verb {
                         toNodeId == null ? null : Session.parseNode("--to-node-id", toNodeId),
                         unreachableStopped ? Boolean.TRUE : null),
                 Duration.ofSeconds(90));
-        return new NodeRequest(
+        return new RequestRunner(session, options)
+                .run(
                         request,
                         ExitCode.BAD_CONFIG,
-                        "the election in " + clusterId + " continues with the reachable nodes")
-                .run(new RequestRunner(session, session.failover(), options));
+                        "the election in " + clusterId + " continues with the reachable nodes");
     }
 }

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -24,28 +23,21 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  pgbaton cluster acknowledge orders"})
 public final class ClusterAcknowledgeCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ClusterAcknowledgeCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
                 "acknowledgement of the last failover of " + clusterId,
                 clusterId,
                 new Request.Acknowledge(),
                 Duration.ofSeconds(15));
-        return new NodeRequest(
-                        request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed")
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_CONFIG, "the next failover of " + clusterId + " will not be delayed");
     }
 }

@@ -3,7 +3,6 @@ package io.pgbaton.cli.cluster;
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
@@ -38,8 +37,6 @@ public final class ClusterCleanupCommand implements Verb {
     /// A hundred years, in days.
     private static final int MAX_KEEP_DAYS = 36_500;
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -58,12 +55,8 @@ public final class ClusterCleanupCommand implements Verb {
     @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
-    public ClusterCleanupCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NumberRange.within("--keep-history", keepDays, 0, MAX_KEEP_DAYS);
         ClusterId clusterId = cluster.required(session);
         NodeId node = nodeId == null ? null : Session.parseNode("--node-id", nodeId);
@@ -74,7 +67,7 @@ public final class ClusterCleanupCommand implements Verb {
             HistoryCleanup.Done done = monitor.cleanUp(new HistoryCleanup(clusterId, node, keepDays, asked, samples));
             samples += done.samples();
             if (done.complete()) {
-                printResult(clusterId, samples);
+                printResult(session, clusterId, samples);
                 return ExitCode.SUCCESS;
             }
             session.progress(samples + " samples deleted");
@@ -86,16 +79,14 @@ public final class ClusterCleanupCommand implements Verb {
 
     record Cleaned(long samples, boolean dryRun) {}
 
-    private void printResult(ClusterId cluster, long samples) {
+    private void printResult(Session session, ClusterId cluster, long samples) {
         if (json) {
-            session.screen().out().println(JsonText.of(new Cleaned(samples, dryRun)));
+            session.printJson(new Cleaned(samples, dryRun));
             return;
         }
-        session.screen()
-                .out()
-                .println(
-                        dryRun
-                                ? samples + " samples of " + cluster + " would be deleted\ndry run: nothing was changed"
-                                : "done: " + samples + " samples of " + cluster + " deleted");
+        session.print(
+                dryRun
+                        ? samples + " samples of " + cluster + " would be deleted\ndry run: nothing was changed"
+                        : "done: " + samples + " samples of " + cluster + " deleted");
     }
 }

@@ -4,7 +4,6 @@ import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
@@ -15,7 +14,6 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -45,8 +43,6 @@ public final class ClusterEventCommand implements Verb {
     private static final int MAX_LIMIT = 10_000;
 
     private static final int DEFAULT_LIMIT = 20;
-
-    private final Session session;
 
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
@@ -86,17 +82,13 @@ public final class ClusterEventCommand implements Verb {
         boolean json;
     }
 
-    public ClusterEventCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (limit != null && all) {
             throw CommandFailed.badConfig("--limit " + limit + " and --all cannot be used together");
         }
@@ -114,21 +106,20 @@ public final class ClusterEventCommand implements Verb {
                 Optional.ofNullable(kind).map(ClusterEventCommand::wireName),
                 effectiveLimit));
         events.unreadable().forEach(unreadable -> session.progress("skipped an event of " + unreadable.line()));
-        print(new EventRows(fleet, session.screen().times()), events.all());
+        print(session, new EventRows(fleet, session.screen().times()), events.all());
         if (all && events.all().size() + events.unreadable().size() >= MAX_LIMIT) {
             session.progress("only the newest " + MAX_LIMIT + " events are shown: filter by cluster, node or event");
         }
         return events.unreadable().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
-    private void print(EventRows rows, List<ClusterEvent> events) {
-        PrintWriter out = session.screen().out();
+    private void print(Session session, EventRows rows, List<ClusterEvent> events) {
         if (format.json) {
-            out.println(JsonText.of(events));
+            session.printJson(events);
         } else if (format.csv) {
-            events.forEach(event -> out.println(rows.csv(event)));
+            events.forEach(event -> session.print(rows.csv(event)));
         } else {
-            rows.table(events, compact).print(out, session.screen().terminal());
+            session.print(rows.table(events, compact));
         }
     }
 

@@ -3,7 +3,6 @@ package io.pgbaton.cli.cluster;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.NumberRange;
@@ -11,7 +10,6 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.id.ClusterId;
-import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,8 +36,6 @@ public final class ClusterExplainCommand implements Verb {
 
     private static final int MAX_LIMIT = 100;
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -52,68 +48,63 @@ public final class ClusterExplainCommand implements Verb {
     @Option(names = "--json", description = "Print the explanations as JSON")
     private boolean json;
 
-    public ClusterExplainCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NumberRange.within("--limit", limit, 1, MAX_LIMIT);
         ClusterId clusterId = cluster.required(session);
         List<Explanation> found = session.failover().explanations(clusterId).stream()
                 .sorted(Comparator.comparing(Explanation::at).reversed())
                 .limit(limit)
                 .toList();
-        PrintWriter out = session.screen().out();
         if (json) {
-            out.println(JsonText.of(found));
+            session.printJson(found);
         } else if (found.isEmpty()) {
-            out.println(
+            session.print(
                     "Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
         } else {
-            found.forEach(one -> print(one, out));
+            found.forEach(one -> print(session, one));
         }
         return ExitCode.SUCCESS;
     }
 
-    private void print(Explanation explanation, PrintWriter out) {
+    private void print(Session session, Explanation explanation) {
         Explanation.Decided decided = explanation.decided();
-        out.println(session.screen().times().second(explanation.at()) + "  "
+        session.print(session.screen().times().second(explanation.at()) + "  "
                 + decided.kind().name().toLowerCase(Locale.ROOT) + ": " + decided.summary());
-        out.println("  cause        " + decided.cause() + ": " + decided.cause().meaning());
-        out.println(
+        session.print(
+                "  cause        " + decided.cause() + ": " + decided.cause().meaning());
+        session.print(
                 "  reason       " + decided.reason() + ": " + decided.reason().meaning());
-        out.println("  term         " + decided.change().term());
+        session.print("  term         " + decided.change().term());
         Long gap = decided.change().gapBytes();
-        out.println("  missing      "
+        session.print("  missing      "
                 + (gap == null
                         ? "unknown"
                         : Amounts.bytes(gap) + " of the WAL that the old primary is known to have written"));
         if (!explanation.phases().isEmpty()) {
-            out.println("  took         " + phases(explanation.phases()));
+            session.print("  took         " + phases(explanation.phases()));
         } else if (decided.change().chosen() != null) {
-            out.println("  took         unknown: the failover service did not observe the start of the outage");
+            session.print("  took         unknown: the failover service did not observe the start of the outage");
         }
         if (explanation.waitedFor() != null) {
-            out.println("  waited for   " + explanation.waitedFor());
+            session.print("  waited for   " + explanation.waitedFor());
         }
         if (Math.max(explanation.evidence().size(), explanation.candidates().size()) >= Explanation.MOST) {
-            out.println("  note         only the first " + Explanation.MOST + " nodes of each list are recorded");
+            session.print("  note         only the first " + Explanation.MOST + " nodes of each list are recorded");
         }
         if (!explanation.evidence().isEmpty()) {
-            out.println();
-            evidence(explanation.evidence()).print(out, session.screen().terminal());
+            session.print("");
+            session.print(evidence(explanation.evidence()));
         }
         if (!explanation.candidates().isEmpty()) {
-            out.println();
-            CandidateTable.table(explanation.candidates())
-                    .print(out, session.screen().terminal());
+            session.print("");
+            session.print(CandidateTable.table(explanation.candidates()));
         }
         if (!explanation.answers().isEmpty()) {
-            out.println();
-            answers(explanation.answers()).print(out, session.screen().terminal());
+            session.print("");
+            session.print(answers(explanation.answers()));
         }
-        out.println();
+        session.print("");
     }
 
     /// Formats the phases in chronological order.

@@ -5,7 +5,6 @@ import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Csv;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Sparkline;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.ClusterSelector;
@@ -16,7 +15,6 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -49,8 +47,6 @@ public final class ClusterHistoryCommand implements Verb {
     /// Terminal width taken by the columns other than the chart.
     private static final int OTHER_COLUMNS_WIDTH = 70;
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -76,12 +72,8 @@ public final class ClusterHistoryCommand implements Verb {
         boolean json;
     }
 
-    public ClusterHistoryCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         Duration span = TimeSpan.parse("--last", length);
         ClusterId clusterId = cluster.required(session);
         Instant begin = Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(span);
@@ -91,24 +83,23 @@ public final class ClusterHistoryCommand implements Verb {
         if (samples.size() >= MonitorClient.HistoryFilter.MAX_SAMPLES) {
             session.progress("the result is limited to " + samples.size() + " samples: narrow --last or use --node-id");
         }
-        PrintWriter out = session.screen().out();
         if (format.json) {
-            out.println(JsonText.of(samples));
+            session.printJson(samples);
         } else if (format.csv) {
-            samples.forEach(sample -> out.println(csv(sample)));
+            samples.forEach(sample -> session.print(csv(sample)));
         } else if (samples.isEmpty()) {
-            out.println("No samples of " + clusterId + " in the last " + length);
+            session.print("No samples of " + clusterId + " in the last " + length);
         } else {
             // A removed cluster keeps its history, but has no status.
             Optional<ClusterStatus> status =
                     session.monitor().only(clusterId).all().stream().findFirst();
-            chart(LagHistory.of(samples), status, begin, span)
-                    .print(out, session.screen().terminal());
+            session.print(chart(session, LagHistory.of(samples), status, begin, span));
         }
         return ExitCode.SUCCESS;
     }
 
-    private Table chart(List<LagHistory> standbys, Optional<ClusterStatus> status, Instant begin, Duration span) {
+    private Table chart(
+            Session session, List<LagHistory> standbys, Optional<ClusterStatus> status, Instant begin, Duration span) {
         Table table = new Table("Standby", "Current", "Peak", "Peak at", "Last " + length);
         int width = session.screen().terminal().remainingWidth(OTHER_COLUMNS_WIDTH, CHART_WIDTH);
         for (LagHistory standby : standbys) {

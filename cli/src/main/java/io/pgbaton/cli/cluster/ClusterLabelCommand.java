@@ -2,7 +2,6 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class ClusterLabelCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             arity = "0..*",
             paramLabel = "[CLUSTER] NAME=VALUE",
@@ -54,12 +51,8 @@ public final class ClusterLabelCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ClusterLabelCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         boolean named = !words.isEmpty() && !words.getFirst().contains("=");
         ClusterId cluster = named ? session.clusterArgument(words.getFirst()) : session.requiredCluster();
         Map<String, String> labels = labels(named ? words.subList(1, words.size()) : words);
@@ -72,8 +65,8 @@ public final class ClusterLabelCommand implements Verb {
                 cluster,
                 new Request.LabelCluster(labels, removed),
                 Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "the labels of " + cluster + " were updated")
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_CONFIG, "the labels of " + cluster + " were updated");
     }
 
     private static Map<String, String> labels(List<String> words) {

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -24,8 +23,6 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  pgbaton cluster remove orders --dry-run", "  pgbaton cluster remove orders"})
 public final class ClusterRemoveCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -38,19 +35,15 @@ public final class ClusterRemoveCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ClusterRemoveCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
                 "removal of " + clusterId,
                 clusterId,
                 new Request.RemoveCluster(unreachableStopped ? Boolean.TRUE : null),
                 Duration.ofSeconds(30));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "cluster " + clusterId + " was removed")
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_CONFIG, "cluster " + clusterId + " was removed");
     }
 }

@@ -20,35 +20,13 @@ final class ClusterRows {
     private ClusterRows() {}
 
     static Table table(List<ClusterStatus> clusters, boolean compact) {
-        Table table = compact
-                ? new Table(
-                        "Cluster",
-                        "ID",
-                        "Name",
-                        "Role",
-                        "Status",
-                        "Upstream",
-                        "Location",
-                        "Prio.",
-                        "TLI",
-                        "Term",
-                        "Lag",
-                        "Lease")
-                : new Table(
-                        "Cluster",
-                        "ID",
-                        "Name",
-                        "Role",
-                        "Status",
-                        "Upstream",
-                        "Location",
-                        "Priority",
-                        "Timeline",
-                        "Term",
-                        "Lag",
-                        "Lease",
-                        "Connection string",
-                        "Version");
+        List<String> names =
+                new ArrayList<>(List.of("Cluster", "ID", "Name", "Role", "Status", "Upstream", "Location"));
+        names.addAll(
+                compact
+                        ? List.of("Prio.", "TLI", "Term", "Lag", "Lease")
+                        : List.of("Priority", "Timeline", "Term", "Lag", "Lease", "Connection string", "Version"));
+        Table table = new Table(names.toArray(String[]::new));
         for (ClusterStatus cluster : clusters) {
             for (NodeStatus node : cluster.nodes()) {
                 List<String> cells = new ArrayList<>(cells(cluster, node));

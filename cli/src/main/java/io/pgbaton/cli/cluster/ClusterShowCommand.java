@@ -4,13 +4,10 @@ import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
-import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +33,6 @@ import picocli.CommandLine.Parameters;
             "  pgbaton cluster show --json            Machine-readable output"
         })
 public final class ClusterShowCommand implements Verb {
-
-    private final Session session;
 
     @Parameters(
             arity = "0..1",
@@ -65,25 +60,23 @@ public final class ClusterShowCommand implements Verb {
         boolean json;
     }
 
-    public ClusterShowCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
-        Optional<ClusterId> chosen = chosen();
+    public ExitCode call(Session session) {
+        Optional<ClusterId> chosen = chosen(session);
         MonitorClient monitor = session.monitor();
-        ExitCode exitCode = chosen.isPresent() ? showOne(monitor.cluster(chosen.get())) : showFleet(monitor.fleet());
+        ExitCode exitCode = chosen.isPresent()
+                ? showOne(session, monitor.cluster(chosen.get()))
+                : showFleet(session, monitor.fleet());
         monitor.warnings().forEach(warning -> session.progress("warning: " + warning));
         return exitCode;
     }
 
-    private Optional<ClusterId> chosen() {
+    private Optional<ClusterId> chosen(Session session) {
         if (all) {
             if (cluster != null) {
                 throw CommandFailed.badConfig(cluster + " and --all cannot be used together");
@@ -93,51 +86,42 @@ public final class ClusterShowCommand implements Verb {
         return cluster == null ? session.cluster() : Optional.of(session.clusterArgument(cluster));
     }
 
-    private ExitCode showOne(ClusterStatus status) {
+    private ExitCode showOne(Session session, ClusterStatus status) {
         if (format.json) {
-            out().println(JsonText.of(status));
+            session.printJson(status);
         } else if (format.csv) {
-            ClusterRows.csv(status).forEach(out()::println);
+            ClusterRows.csv(status).forEach(session::print);
         } else {
-            printTable(List.of(status));
-            printIssues(ClusterIssues.of(status));
+            printTable(session, List.of(status));
+            session.printIssues(ClusterIssues.of(status));
         }
         return exitCodeFor(List.of(status));
     }
 
-    private ExitCode showFleet(PartialList<ClusterStatus> response) {
+    private ExitCode showFleet(Session session, PartialList<ClusterStatus> response) {
         List<ClusterStatus> fleet = response.all();
         response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
         if (format.json) {
-            out().println(JsonText.of(fleet));
+            session.printJson(fleet);
         } else if (format.csv) {
             fleet.forEach(
-                    status -> ClusterRows.csv(status).forEach(line -> out().println(status.cluster() + "," + line)));
+                    status -> ClusterRows.csv(status).forEach(line -> session.print(status.cluster() + "," + line)));
         } else {
-            printTable(fleet);
-            printIssues(fleet.stream()
+            printTable(session, fleet);
+            session.printIssues(fleet.stream()
                     .flatMap(status -> prefixedIssues(status).stream())
                     .toList());
         }
         return response.unreadable().isEmpty() ? exitCodeFor(fleet) : ExitCode.ISSUES_FOUND;
     }
 
-    private void printTable(List<ClusterStatus> clusters) {
-        Table table = ClusterRows.table(clusters, compact);
-        table.print(out(), session.screen().terminal());
+    private void printTable(Session session, List<ClusterStatus> clusters) {
+        session.print(ClusterRows.table(clusters, compact));
         if (!session.isTerse()) {
             clusters.forEach(status -> status.nodes().stream()
                     .filter(node -> !node.notes().isEmpty())
-                    .forEach(node -> out().println("NOTE: " + status.cluster() + "/"
-                            + node.profile().name() + ": " + node.notes())));
-        }
-    }
-
-    private void printIssues(List<String> issues) {
-        if (!issues.isEmpty() && !session.isTerse()) {
-            out().println();
-            out().println("WARNING: following issues were detected");
-            issues.forEach(issue -> out().println("  - " + issue));
+                    .forEach(node -> session.print(
+                            "NOTE: " + status.cluster() + "/" + node.profile().name() + ": " + node.notes())));
         }
     }
 
@@ -151,9 +135,5 @@ public final class ClusterShowCommand implements Verb {
         return clusters.stream().allMatch(status -> ClusterIssues.of(status).isEmpty())
                 ? ExitCode.SUCCESS
                 : ExitCode.ISSUES_FOUND;
-    }
-
-    private PrintWriter out() {
-        return session.screen().out();
     }
 }

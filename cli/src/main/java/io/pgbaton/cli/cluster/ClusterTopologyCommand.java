@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  pgbaton cluster topology orders", "  pgbaton cluster topology orders --json"})
 public final class ClusterTopologyCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -33,21 +30,17 @@ public final class ClusterTopologyCommand implements Verb {
             description = "Print the tree as JSON: the cluster, then the root nodes with their standbys")
     private boolean json;
 
-    public ClusterTopologyCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterStatus status = session.monitor().cluster(cluster.required(session));
         PrintWriter out = session.screen().out();
         if (json) {
-            out.println(JsonText.of(Topology.of(status)));
+            session.printJson(Topology.of(status));
         } else {
             new TopologyText(out, session.screen().terminal()).print(status);
         }

@@ -33,25 +33,19 @@ public final class ClusterWatchCommand implements Verb {
 
     private static final int EVENTS = 8;
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
     private WatchLoop watchLoop = new WatchLoop();
 
-    public ClusterWatchCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
-        return watchLoop.run(session.screen(), out -> draw(clusterId, out));
+        return watchLoop.run(session.screen(), out -> draw(session, clusterId, out));
     }
 
-    private void draw(ClusterId clusterId, PrintWriter out) {
+    private void draw(Session session, ClusterId clusterId, PrintWriter out) {
         MonitorClient monitor = session.monitor();
         ClusterStatus status = monitor.cluster(clusterId);
         List<ClusterEvent> events = monitor.events(new MonitorClient.EventFilter(

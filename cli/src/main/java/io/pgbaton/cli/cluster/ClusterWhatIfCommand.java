@@ -4,16 +4,14 @@ import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,8 +32,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class ClusterWhatIfCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             arity = "0..2",
             paramLabel = "[CLUSTER] [NODE]",
@@ -46,57 +42,52 @@ public final class ClusterWhatIfCommand implements Verb {
     @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
 
-    public ClusterWhatIfCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         FailoverClient failover = session.failover();
-        boolean namesCluster = words.size() == 2 || (words.size() == 1 && !isNode(words.getFirst(), failover));
+        boolean namesCluster = words.size() == 2 || (words.size() == 1 && !isNode(session, words.getFirst(), failover));
         ClusterId cluster = namesCluster ? session.clusterArgument(words.getFirst()) : session.requiredCluster();
         ClusterView view = failover.view(cluster);
         List<String> node = namesCluster ? words.subList(1, words.size()) : words;
         WhatIf prediction = failover.whatIf(cluster, node.isEmpty() ? primary(view) : node(view, node.getFirst()));
-        PrintWriter out = session.screen().out();
         if (json) {
-            out.println(JsonText.of(prediction));
+            session.printJson(prediction);
         } else {
-            print(prediction, out);
+            print(session, prediction);
         }
         return prediction.blockers().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
     /// Whether a single argument names a node of the default cluster. Otherwise it is a cluster name.
-    private boolean isNode(String word, FailoverClient failover) {
+    private boolean isNode(Session session, String word, FailoverClient failover) {
         return session.cluster()
                 .filter(clusterId -> !clusterId.name().equals(word))
                 .filter(clusterId -> session.namedCluster().isPresent()
-                        || find(failover.view(clusterId), word).isPresent())
+                        || NodeSelector.lookUp(word, failover.view(clusterId)).isPresent())
                 .isPresent();
     }
 
-    private void print(WhatIf prediction, PrintWriter out) {
+    private void print(Session session, WhatIf prediction) {
         WhatIf.Outcome outcome = prediction.outcome();
-        out.println(outcome.summary());
-        out.println("  reason     " + outcome.reason() + ": " + outcome.reason().meaning());
+        session.print(outcome.summary());
+        session.print(
+                "  reason     " + outcome.reason() + ": " + outcome.reason().meaning());
         if (outcome.lossBytes() != null) {
-            out.println("  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
+            session.print("  loss       " + Amounts.bytes(outcome.lossBytes()) + " of WAL (estimated)");
         }
         if (!prediction.candidates().isEmpty()) {
-            out.println();
-            CandidateTable.table(prediction.candidates())
-                    .print(out, session.screen().terminal());
+            session.print("");
+            session.print(CandidateTable.table(prediction.candidates()));
         }
         if (!prediction.blockers().isEmpty()) {
-            out.println();
-            out.println("WARNING: the following problems block recovery");
-            prediction.blockers().forEach(blocker -> out.println("  - " + blocker));
+            session.print("");
+            session.print("WARNING: the following problems block recovery");
+            prediction.blockers().forEach(blocker -> session.print("  - " + blocker));
         }
     }
 
@@ -107,16 +98,8 @@ public final class ClusterWhatIfCommand implements Verb {
     }
 
     private static NodeId node(ClusterView view, String name) {
-        return find(view, name)
+        return NodeSelector.lookUp(name, view)
                 .orElseThrow(() -> CommandFailed.badConfig("cluster " + view.cluster() + " has no node \"" + name
                         + "\": run pgbaton cluster show " + view.cluster() + " to list its nodes"));
-    }
-
-    private static Optional<NodeId> find(ClusterView view, String name) {
-        return view.members().stream()
-                .filter(member -> member.profile().name().equals(name)
-                        || member.node().toString().equals(name))
-                .map(ClusterView.Member::node)
-                .findFirst();
     }
 }

@@ -2,12 +2,10 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.fleet.Reach;
 import io.pgbaton.contracts.id.NodeId;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,15 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Prints connectivity results as a table of source rows and target columns, followed by the issues.
-final class ConnectivityMatrix {
-
-    private final List<ProbedNode> members;
-    private final List<ConnectivityResult> cells;
-
-    ConnectivityMatrix(List<ProbedNode> members, List<ConnectivityResult> cells) {
-        this.members = members;
-        this.cells = cells;
-    }
+record ConnectivityMatrix(List<ProbedNode> members, List<ConnectivityResult> cells) {
 
     static final class Format {
         @Option(
@@ -39,19 +29,18 @@ final class ConnectivityMatrix {
 
     /// Prints the matrix. Every failed or unknown connection is an issue.
     ExitCode show(Format format, Session session) {
-        PrintWriter out = session.screen().out();
         if (format.json) {
-            out.println(JsonText.of(cells));
+            session.printJson(cells);
         } else if (format.csv) {
-            cells.forEach(cell -> out.println(
+            cells.forEach(cell -> session.print(
                     cell.from() + "," + cell.to() + "," + cell.status().number()));
         } else {
-            print(out, session);
+            print(session);
         }
         return issues().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
-    private void print(PrintWriter out, Session session) {
+    private void print(Session session) {
         Table table = new Table(Stream.concat(
                         Stream.of("Name", "ID"),
                         members.stream().map(member -> member.node().toString()))
@@ -62,12 +51,8 @@ final class ConnectivityMatrix {
             boolean allReached = row(from).allMatch(cell -> cell.status() == ConnectivityResult.Mark.REACHED);
             table.row(allReached ? Color.NONE : Color.BAD, row);
         }
-        table.print(out, session.screen().terminal());
-        if (!issues().isEmpty() && !session.isTerse()) {
-            out.println();
-            out.println("WARNING: following issues were detected");
-            issues().forEach(issue -> out.println("  - " + issue));
-        }
+        session.print(table);
+        session.printIssues(issues());
     }
 
     private Stream<ConnectivityResult> row(ProbedNode from) {

@@ -14,15 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /// Queries the agents of a cluster in parallel for their connectivity results.
-final class ConnectivityQuery {
-
-    private final ClusterId cluster;
-    private final List<ProbedNode> members;
-
-    ConnectivityQuery(ClusterId cluster, List<ProbedNode> members) {
-        this.cluster = cluster;
-        this.members = members;
-    }
+record ConnectivityQuery(ClusterId cluster, List<ProbedNode> members) {
 
     /// The connectivity report for one node, or the reason why there is none.
     private sealed interface Result {}

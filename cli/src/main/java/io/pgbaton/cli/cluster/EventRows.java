@@ -11,15 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Formats `cluster event`: the cluster name, followed by repmgr's columns.
-final class EventRows {
-
-    private final List<ClusterStatus> fleet;
-    private final Times times;
-
-    EventRows(List<ClusterStatus> fleet, Times times) {
-        this.fleet = List.copyOf(fleet);
-        this.times = times;
-    }
+record EventRows(List<ClusterStatus> fleet, Times times) {
 
     Table table(List<ClusterEvent> events, boolean compact) {
         Table table = compact

@@ -2,11 +2,9 @@ package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
-import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -30,8 +28,6 @@ import picocli.CommandLine.Option;
         })
 public final class FleetShowCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private FleetSelection selection = new FleetSelection();
 
@@ -48,30 +44,25 @@ public final class FleetShowCommand implements Verb {
         boolean json;
     }
 
-    public FleetShowCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         PartialList<ClusterStatus> selected = selection.filter(session.monitor().fleet());
         PartialList<ClusterStatus> shown = selection.sortAndLimit(selected);
-        PrintWriter out = session.screen().out();
         if (format.json) {
             shown.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
-            out.println(JsonText.of(shown.all()));
+            session.printJson(shown.all());
         } else if (format.csv) {
-            shown.unreadable().forEach(unreadable -> out.println(FleetRows.csv(unreadable)));
-            shown.all().forEach(cluster -> out.println(FleetRows.csv(cluster)));
+            shown.unreadable().forEach(unreadable -> session.print(FleetRows.csv(unreadable)));
+            shown.all().forEach(cluster -> session.print(FleetRows.csv(cluster)));
         } else {
-            FleetRows.table(shown).print(out, session.screen().terminal());
-            out.println();
-            out.println(FleetSelection.summary(selected));
+            session.print(FleetRows.table(shown));
+            session.print("");
+            session.print(FleetSelection.summary(selected));
         }
         return FleetSelection.allHealthy(selected) ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }

@@ -25,24 +25,18 @@ import picocli.CommandLine.Mixin;
         })
 public final class FleetWatchCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private FleetSelection selection = new FleetSelection();
 
     @Mixin
     private WatchLoop watchLoop = new WatchLoop();
 
-    public FleetWatchCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
-        return watchLoop.run(session.screen(), this::draw);
+    public ExitCode call(Session session) {
+        return watchLoop.run(session.screen(), out -> draw(session, out));
     }
 
-    private void draw(PrintWriter out) {
+    private void draw(Session session, PrintWriter out) {
         PartialList<ClusterStatus> selected = selection.filter(session.monitor().fleet());
         out.println(FleetSelection.summary(selected));
         out.println();

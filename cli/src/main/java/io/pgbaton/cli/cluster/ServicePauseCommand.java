@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -35,8 +34,6 @@ import picocli.CommandLine.Option;
         })
 public final class ServicePauseCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -52,12 +49,8 @@ public final class ServicePauseCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ServicePauseCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         Instant until = length == null
                 ? null
@@ -68,7 +61,6 @@ public final class ServicePauseCommand implements Verb {
                         + session.screen().times().second(until);
         OperatorRequest request = new OperatorRequest(
                 "pause of " + clusterId, clusterId, new Request.Pause(reason, until), Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, message)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options).run(request, ExitCode.BAD_CONFIG, message);
     }
 }

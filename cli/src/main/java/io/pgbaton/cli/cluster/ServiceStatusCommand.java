@@ -5,7 +5,6 @@ import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.Session;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Option;
         })
 public final class ServiceStatusCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
@@ -65,22 +62,18 @@ public final class ServiceStatusCommand implements Verb {
         boolean json;
     }
 
-    public ServiceStatusCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         Optional<ClusterId> clusterId = cluster.optional(session);
         FailoverClient failover = session.failover();
         FailoverClient.KafkaReport bus = failover.kafkaReport();
         try {
-            return printViews(failover, clusterId) && bus.problems().isEmpty()
+            return printViews(session, failover, clusterId) && bus.problems().isEmpty()
                     ? ExitCode.SUCCESS
                     : ExitCode.ISSUES_FOUND;
         } finally {
@@ -91,7 +84,7 @@ public final class ServiceStatusCommand implements Verb {
     }
 
     /// Returns whether every requested view was printed.
-    private boolean printViews(FailoverClient failover, Optional<ClusterId> clusterId) {
+    private boolean printViews(Session session, FailoverClient failover, Optional<ClusterId> clusterId) {
         PartialList<ClusterView> response = clusterId
                 .map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
                 .orElseGet(() -> failover.views(session.monitor().names()));
@@ -102,17 +95,17 @@ public final class ServiceStatusCommand implements Verb {
             session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
         if (format.csv) {
-            complete &= csv(views, clusterId.isEmpty());
+            complete &= csv(session, views, clusterId.isEmpty());
         } else if (format.json) {
-            session.screen().out().println(JsonText.of(views));
+            session.printJson(views);
         } else {
-            table(response).print(session.screen().out(), session.screen().terminal());
+            session.print(table(session, response));
         }
         return complete;
     }
 
     /// Returns whether every cluster's status was readable.
-    private boolean csv(List<ClusterView> views, boolean namesClusters) {
+    private boolean csv(Session session, List<ClusterView> views, boolean namesClusters) {
         MonitorClient monitor = session.monitor();
         boolean complete = true;
         for (ClusterView view : views) {
@@ -122,12 +115,12 @@ public final class ServiceStatusCommand implements Verb {
             complete &= status.unreadable().isEmpty();
             status.all().stream()
                     .flatMap(cluster -> ServiceRows.csv(cluster, view).stream())
-                    .forEach(line -> session.screen().out().println(first + line));
+                    .forEach(line -> session.print(first + line));
         }
         return complete;
     }
 
-    private Table table(PartialList<ClusterView> views) {
+    private Table table(Session session, PartialList<ClusterView> views) {
         List<String> names = ServiceRows.COLUMNS.stream().filter(this::isShown).toList();
         Table table = new Table(names.toArray(String[]::new));
         for (PartialList.Unreadable unreadable : views.unreadable()) {

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -24,24 +23,18 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Examples:", "  pgbaton service unpause orders"})
 public final class ServiceUnpauseCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private ClusterSelector cluster = new ClusterSelector();
 
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public ServiceUnpauseCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         OperatorRequest request =
                 new OperatorRequest("unpause of " + clusterId, clusterId, new Request.Resume(), Duration.ofSeconds(15));
-        return new NodeRequest(request, ExitCode.BAD_CONFIG, "automatic failover of " + clusterId + " is on again")
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_CONFIG, "automatic failover of " + clusterId + " is on again");
     }
 }

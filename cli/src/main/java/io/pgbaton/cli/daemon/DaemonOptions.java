@@ -2,7 +2,6 @@ package io.pgbaton.cli.daemon;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.output.Amounts;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.WaitSeconds;
@@ -56,14 +55,12 @@ final class DaemonOptions {
     /// Prints the result. `agent` is the agent's resulting state.
     void printResult(Session session, String agent, AgentService service, String command, Duration elapsed) {
         if (json) {
-            session.screen().out().println(JsonText.of(new Result(agent, command, dryRun, elapsed.toMillis())));
+            session.printJson(new Result(agent, command, dryRun, elapsed.toMillis()));
         } else if (dryRun) {
-            session.screen().out().println("would run: " + command);
-            session.screen().out().println("dry run: nothing was changed");
+            session.print("would run: " + command);
+            session.print("dry run: nothing was changed");
         } else {
-            session.screen()
-                    .out()
-                    .println("done in " + Amounts.millis(elapsed.toMillis()) + ": " + service.name() + " is " + agent);
+            session.print("done in " + Amounts.millis(elapsed.toMillis()) + ": " + service.name() + " is " + agent);
         }
     }
 }

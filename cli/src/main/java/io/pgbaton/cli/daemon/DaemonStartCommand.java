@@ -25,14 +25,8 @@ import picocli.CommandLine.Mixin;
         })
 public final class DaemonStartCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private DaemonOptions options = new DaemonOptions();
-
-    public DaemonStartCommand(Session session) {
-        this.session = session;
-    }
 
     @Override
     public List<ExitCode> exitCodes() {
@@ -40,7 +34,7 @@ public final class DaemonStartCommand implements Verb {
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         AgentConf conf = session.requiredAgentConf();
         AgentService service = AgentService.of(conf);
         AgentHealthProbe probe = AgentHealthProbe.of(conf);

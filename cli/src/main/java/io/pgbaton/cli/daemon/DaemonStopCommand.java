@@ -22,8 +22,6 @@ import picocli.CommandLine.Option;
         })
 public final class DaemonStopCommand implements Verb {
 
-    private final Session session;
-
     @Option(
             names = {"-F", "--force"},
             description = "Stop the agent even on the primary, which causes a failover")
@@ -32,17 +30,13 @@ public final class DaemonStopCommand implements Verb {
     @Mixin
     private DaemonOptions options = new DaemonOptions();
 
-    public DaemonStopCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.AGENT_SERVICE);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         AgentConf conf = session.requiredAgentConf();
         AgentService service = AgentService.of(conf);
         AgentHealthProbe probe = AgentHealthProbe.of(conf);

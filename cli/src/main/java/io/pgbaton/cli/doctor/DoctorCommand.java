@@ -18,12 +18,6 @@ import picocli.CommandLine.Command;
         footer = {"", "Examples:", "  pgbaton doctor", "  pgbaton doctor --cluster orders"})
 public final class DoctorCommand implements Verb {
 
-    private final Session session;
-
-    public DoctorCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
@@ -37,9 +31,9 @@ public final class DoctorCommand implements Verb {
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         List<Checkup> results = examine(session);
-        results.forEach(result -> session.screen().out().println(result.line()));
+        results.forEach(result -> session.print(result.line()));
         return results.stream().anyMatch(result -> result.grade() == Checkup.Grade.PROBLEM)
                 ? ExitCode.ISSUES_FOUND
                 : ExitCode.SUCCESS;

@@ -45,33 +45,31 @@ public final class SupportBundleCommand implements Verb {
     private static final int LOG_LINES = 5_000;
     private static final int EVENTS = 500;
 
-    private final Session session;
     private final BundleRedactor redactor = new BundleRedactor();
     private final Map<String, String> entries = new TreeMap<>();
 
     @Option(names = "--output", paramLabel = "FILE", description = "File to create (default: pgbaton-support.zip)")
     private Path output = Path.of("pgbaton-support.zip");
 
-    public SupportBundleCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (Files.exists(output)) {
             throw CommandFailed.badConfig(output + " already exists: choose another name with --output");
         }
-        collectHost();
+        collectHost(session);
         collect(
+                session,
                 "doctor.txt",
                 () -> DoctorCommand.examine(session).stream().map(Checkup::line).collect(Collectors.joining("\n")));
         collect(
+                session,
                 "clusters.json",
                 () -> JsonText.of(session.cluster()
                         .map(session.monitor()::only)
                         .orElseGet(session.monitor()::fleet)
                         .all()));
         collect(
+                session,
                 "events.json",
                 () -> JsonText.of(session.monitor()
                         .events(new MonitorClient.EventFilter(
@@ -82,15 +80,19 @@ public final class SupportBundleCommand implements Verb {
         return ExitCode.SUCCESS;
     }
 
-    private void collectHost() {
+    private void collectHost(Session session) {
         collect(
+                session,
                 "host.txt",
                 () -> HostCommand.of("sh", "-c", "uname -a; cat /etc/os-release /proc/loadavg /proc/meminfo; df -hl")
                         .attempt()
                         .out());
         collect(
+                session,
                 "agent.conf.txt",
-                () -> session.agentConf().map(this::collectAgent).orElse(""));
+                () -> session.agentConf()
+                        .map(conf -> collectAgent(session, conf))
+                        .orElse(""));
         for (String component : List.of("agent", "failover", "monitor", "notifier", "kafka")) {
             Path variables = HostFiles.ETC.resolve(component + ".env");
             Path settings = HostFiles.ETC.resolve(component + ".properties");
@@ -98,10 +100,14 @@ public final class SupportBundleCommand implements Verb {
                 HostFiles.readProperties(variables).values().forEach(redactor::learn);
             }
             if (Files.exists(settings)) {
-                collect(component + ".properties.txt", () -> redactor.settings(HostFiles.readProperties(settings)));
+                collect(
+                        session,
+                        component + ".properties.txt",
+                        () -> redactor.settings(HostFiles.readProperties(settings)));
             }
             if (LocalInstallation.hasSystemd()) {
                 collect(
+                        session,
                         component + "-journal.txt",
                         () -> HostCommand.of(
                                         "journalctl",
@@ -119,7 +125,7 @@ public final class SupportBundleCommand implements Verb {
         }
     }
 
-    private String collectAgent(AgentConf conf) {
+    private String collectAgent(Session session, AgentConf conf) {
         conf.setting("passfile")
                 .map(Path::of)
                 .filter(Files::isReadable)
@@ -129,12 +135,13 @@ public final class SupportBundleCommand implements Verb {
                                 redactor.learn(List.of(line.split(":", 5)).getLast())));
         conf.setting("log_file")
                 .ifPresent(file -> collect(
+                        session,
                         "agent.log",
                         () -> HostCommand.of("tail", "-n", LOG_LINES, file).run()));
         return redactor.settings(conf.settings());
     }
 
-    private void collect(String name, Supplier<String> content) {
+    private void collect(Session session, String name, Supplier<String> content) {
         try {
             String text = content.get();
             if (!text.isEmpty()) {

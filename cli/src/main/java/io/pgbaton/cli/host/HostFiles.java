@@ -27,7 +27,7 @@ public final class HostFiles {
     /// Atomically replaces a file in a directory of root. `owner` and `mode` are arguments of `chown` and `chmod`.
     public static void write(Path file, String text, String owner, String mode) {
         try {
-            PrivateFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+            PrivateFile.write(file, text);
         } catch (IOException e) {
             throw CommandFailed.badConfig("cannot write " + file + ": " + e);
         }

@@ -2,7 +2,6 @@ package io.pgbaton.cli.member;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -36,8 +35,6 @@ import picocli.CommandLine.Option;
         })
 public final class PrimaryRegisterCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeSelector choice = new NodeSelector();
 
@@ -61,17 +58,13 @@ public final class PrimaryRegisterCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public PrimaryRegisterCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.QUERY, ExitCode.PROMOTION_FAIL);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (roles.isRequested()) {
             return roles.create(session, options);
         }
@@ -90,8 +83,11 @@ public final class PrimaryRegisterCommand implements Verb {
                         ? new Request.ReregisterPrimary(node, unreachableStopped ? Boolean.TRUE : null)
                         : new Request.RegisterPrimary(node),
                 Duration.ofSeconds(60));
-        return new NodeRequest(request, ExitCode.PROMOTION_FAIL, "node " + node + " is primary of " + cluster)
-                .refusedWith(ExitCode.PROMOTION_FAIL)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(
+                        request,
+                        ExitCode.PROMOTION_FAIL,
+                        ExitCode.PROMOTION_FAIL,
+                        "node " + node + " is primary of " + cluster);
     }
 }

@@ -59,16 +59,14 @@ public final class RoleOptions {
         new Psql(program, conninfo == null ? roles.localConninfo(Optional.ofNullable(superuser)) : conninfo)
                 .run(script);
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(result));
+            session.printJson(result);
             return ExitCode.SUCCESS;
         }
         String replicationRole = roles.login().equals(roles.replication()) ? "" : " and " + roles.replication();
-        session.screen()
-                .out()
-                .println(
-                        "done: created " + roles.login() + replicationRole
-                                + " with the privileges that the agent needs in " + roles.database()
-                                + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
+        session.print(
+                "done: created " + roles.login() + replicationRole
+                        + " with the privileges that the agent needs in " + roles.database()
+                        + ". Set a password (\\password in psql), add it to the password file on every node, then start the agent");
         return ExitCode.SUCCESS;
     }
 }

@@ -6,12 +6,10 @@ import io.pgbaton.cli.check.NodeChecks;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Csv;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,8 +36,6 @@ import picocli.CommandLine.Option;
             "  pgbaton node check --cluster orders --node-name orders-2 --json"
         })
 public final class NodeCheckCommand implements Verb {
-
-    private final Session session;
 
     @Mixin
     private NodeStatusSelector node = new NodeStatusSelector();
@@ -113,17 +109,13 @@ public final class NodeCheckCommand implements Verb {
         boolean json;
     }
 
-    public NodeCheckCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.CHECK_WARNING, ExitCode.CHECK_CRITICAL, ExitCode.CHECK_UNKNOWN, ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         Optional<Check> chosen = single.chosen();
         if (format.nagios && chosen.isEmpty()) {
             throw CommandFailed.badConfig("--nagios requires a single check: " + Check.ROLE.option() + ", "
@@ -140,41 +132,42 @@ public final class NodeCheckCommand implements Verb {
                 status,
                 NodeStatusSelector.queryAgent(session.agent(status.profile()), session),
                 session.thresholds());
-        return chosen.map(check -> reportOne(check, checks.run(check))).orElseGet(() -> reportAll(status, checks));
+        return chosen.map(check -> reportOne(session, check, checks.run(check)))
+                .orElseGet(() -> reportAll(session, status, checks));
     }
 
-    private ExitCode reportOne(Check check, CheckResult result) {
+    private ExitCode reportOne(Session session, Check check, CheckResult result) {
         if (format.json) {
-            out().println(JsonText.of(Line.of(check, result)));
+            session.printJson(Line.of(check, result));
         } else {
-            out().println(format.nagios ? result.nagios(check) : result.text());
+            session.print(format.nagios ? result.nagios(check) : result.text());
         }
         return result.level().exitCode();
     }
 
-    private ExitCode reportAll(NodeStatus status, NodeChecks checks) {
+    private ExitCode reportAll(Session session, NodeStatus status, NodeChecks checks) {
         Map<Check, CheckResult> results = new EnumMap<>(Check.class);
         for (Check check : Check.values()) {
             results.put(check, checks.run(check));
         }
-        print(status, results);
+        print(session, status, results);
         return results.values().stream().allMatch(result -> result.level() == CheckResult.Level.OK)
                 ? ExitCode.SUCCESS
                 : ExitCode.ISSUES_FOUND;
     }
 
-    private void print(NodeStatus status, Map<Check, CheckResult> results) {
+    private void print(Session session, NodeStatus status, Map<Check, CheckResult> results) {
         if (format.json) {
             List<Line> lines = new ArrayList<>();
             results.forEach((check, result) -> lines.add(Line.of(check, result)));
-            out().println(JsonText.of(lines));
+            session.printJson(lines);
             return;
         }
         if (!format.csv) {
-            out().println("Node \"" + status.profile().name() + "\":");
+            session.print("Node \"" + status.profile().name() + "\":");
         }
         results.forEach((check, result) ->
-                out().println(format.csv ? csv(check, result) : "\t" + check.title() + ": " + result.text()));
+                session.print(format.csv ? csv(check, result) : "\t" + check.title() + ": " + result.text()));
     }
 
     private static String csv(Check check, CheckResult result) {
@@ -193,9 +186,5 @@ public final class NodeCheckCommand implements Verb {
                             .map(CheckResult.Measure::toString)
                             .toList());
         }
-    }
-
-    private PrintWriter out() {
-        return session.screen().out();
     }
 }

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.CopyOptions;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Mixin;
             "  pgbaton node reinit --cluster orders --node-id 3 --from pg_basebackup"
         })
 public final class NodeReinitCommand implements Verb {
-    private final Session session;
 
     @Mixin
     private NodeSelector choice = new NodeSelector();
@@ -43,17 +41,13 @@ public final class NodeReinitCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public NodeReinitCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.BAD_BASEBACKUP);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId cluster = session.requiredCluster();
         CloneOptions replacing = copy.resolve().replacing(true);
         NodeId node = choice.resolve(session);
@@ -62,7 +56,7 @@ public final class NodeReinitCommand implements Verb {
                 cluster,
                 new Request.CloneStandby(node, null, replacing),
                 Duration.ofHours(1));
-        return new NodeRequest(request, ExitCode.BAD_BASEBACKUP, "node " + node + " is a standby of " + cluster)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_BASEBACKUP, "node " + node + " is a standby of " + cluster);
     }
 }

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -33,8 +32,6 @@ import picocli.CommandLine.Option;
         })
 public final class NodeRejoinCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeSelector choice = new NodeSelector();
 
@@ -55,17 +52,13 @@ public final class NodeRejoinCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public NodeRejoinCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.REJOIN_FAIL);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (!rewinding.isEmpty() || noWait) {
             session.progress(
                     "repmgr's rewind and wait options are ignored: the node is rewound if necessary, its configuration files and a copy of the discarded data are kept, and the command always waits");
@@ -77,7 +70,7 @@ public final class NodeRejoinCommand implements Verb {
                 cluster,
                 new Request.RejoinNode(node),
                 Duration.ofMinutes(10));
-        return new NodeRequest(request, ExitCode.REJOIN_FAIL, "node " + node + " is a standby of " + cluster)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.REJOIN_FAIL, "node " + node + " is a standby of " + cluster);
     }
 }

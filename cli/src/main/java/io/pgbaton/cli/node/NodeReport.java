@@ -17,15 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Describes one node in repmgr's `Key: value` format, and lists its issues.
-final class NodeReport {
-
-    private final ClusterStatus cluster;
-    private final NodeStatus node;
-
-    NodeReport(ClusterStatus cluster, NodeStatus node) {
-        this.cluster = cluster;
-        this.node = node;
-    }
+record NodeReport(ClusterStatus cluster, NodeStatus node) {
 
     record Line(String key, String value) {
         String csv() {

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -41,8 +40,6 @@ import picocli.CommandLine.Option;
         })
 public final class NodeServiceCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeSelector node = new NodeSelector();
 
@@ -61,17 +58,13 @@ public final class NodeServiceCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public NodeServiceCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.LOCAL_COMMAND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (list) {
             Arrays.stream(ServiceAction.values())
                     .forEach(one -> session.screen().out().printf("%-10s  %s%n", one.word(), describe(one)));
@@ -79,12 +72,13 @@ public final class NodeServiceCommand implements Verb {
         }
         ServiceAction requested = action();
         if (checkpoint && (requested == ServiceAction.STOP || requested == ServiceAction.RESTART)) {
-            ExitCode first = run(ServiceAction.CHECKPOINT, RequestRunner.nested(session, session.failover(), options));
+            ExitCode first =
+                    run(session, ServiceAction.CHECKPOINT, RequestRunner.nested(session, session.failover(), options));
             if (first != ExitCode.SUCCESS) {
                 return first;
             }
         }
-        return run(requested, new RequestRunner(session, session.failover(), options));
+        return run(session, requested, new RequestRunner(session, options));
     }
 
     private ServiceAction action() {
@@ -99,7 +93,7 @@ public final class NodeServiceCommand implements Verb {
                 + Arrays.stream(ServiceAction.values()).map(ServiceAction::word).collect(Collectors.joining(", "))));
     }
 
-    private ExitCode run(ServiceAction requested, RequestRunner runner) {
+    private ExitCode run(Session session, ServiceAction requested, RequestRunner runner) {
         ClusterId cluster = session.requiredCluster();
         NodeId server = node.resolve(session);
         OperatorRequest request = new OperatorRequest(
@@ -107,7 +101,7 @@ public final class NodeServiceCommand implements Verb {
                 cluster,
                 new Request.ServeNode(server, requested),
                 Duration.ofMinutes(2));
-        return new NodeRequest(request, ExitCode.LOCAL_COMMAND, requested.word() + " of node " + server).run(runner);
+        return runner.run(request, ExitCode.LOCAL_COMMAND, requested.word() + " of node " + server);
     }
 
     private static String describe(ServiceAction action) {

@@ -3,12 +3,10 @@ package io.pgbaton.cli.node;
 import io.pgbaton.cli.client.AgentClient;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Csv;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
-import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -31,8 +29,6 @@ import picocli.CommandLine.Option;
         })
 public final class NodeStatusCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeStatusSelector selector = new NodeStatusSelector();
 
@@ -47,44 +43,35 @@ public final class NodeStatusCommand implements Verb {
         boolean json;
     }
 
-    public NodeStatusCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterStatus cluster = session.monitor().cluster(session.requiredCluster());
         NodeStatus node = selector.select(cluster, session);
         NodeReport report = new NodeReport(cluster, node);
-        print(report, node);
+        print(session, report, node);
         return report.issues().isEmpty() ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;
     }
 
-    private void print(NodeReport report, NodeStatus node) {
-        PrintWriter out = session.screen().out();
+    private void print(Session session, NodeReport report, NodeStatus node) {
         if (format.json) {
-            out.println(JsonText.of(node));
+            session.printJson(node);
             return;
         }
         AgentClient agent = session.agent(node.profile());
         List<NodeReport.Line> lines = report.lines(agent.url(), NodeStatusSelector.queryAgent(agent, session));
         if (format.csv) {
-            out.println(Csv.quotedLine("Node name", node.profile().name()));
-            out.println(Csv.quotedLine("Node ID", node.node()));
-            lines.forEach(line -> out.println(line.csv()));
+            session.print(Csv.quotedLine("Node name", node.profile().name()));
+            session.print(Csv.quotedLine("Node ID", node.node()));
+            lines.forEach(line -> session.print(line.csv()));
             return;
         }
-        out.println("Node \"" + node.profile().name() + "\":");
-        lines.forEach(line -> out.println("\t" + line.key() + ": " + line.value()));
-        if (!report.issues().isEmpty() && !session.isTerse()) {
-            out.println();
-            out.println("WARNING: following issues were detected");
-            report.issues().forEach(issue -> out.println("  - " + issue));
-        }
+        session.print("Node \"" + node.profile().name() + "\":");
+        lines.forEach(line -> session.print("\t" + line.key() + ": " + line.value()));
+        session.printIssues(report.issues());
     }
 }

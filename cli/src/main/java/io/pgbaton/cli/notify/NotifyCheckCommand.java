@@ -3,7 +3,6 @@ package io.pgbaton.cli.notify;
 import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import java.io.IOException;
@@ -28,22 +27,16 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifyCheckCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "Subscriptions file to validate")
     private @Nullable Path file;
 
     @Option(names = "--schema", description = "Print the JSON Schema of subscriptions files instead")
     private boolean schema;
 
-    public NotifyCheckCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (schema) {
-            session.screen().out().println(JsonText.of(session.notifier().schema()));
+            session.printJson(session.notifier().schema());
             return ExitCode.SUCCESS;
         }
         if (file == null) {

@@ -27,8 +27,6 @@ import picocli.CommandLine.Option;
         })
 public final class NotifyIncidentsCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--all", description = "Include resolved incidents")
     private boolean all;
 
@@ -38,12 +36,8 @@ public final class NotifyIncidentsCommand implements Verb {
     @Option(names = "--resolve", paramLabel = "ID", description = "Resolve this incident manually")
     private @Nullable String resolveId;
 
-    public NotifyIncidentsCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (acknowledgeId != null && resolveId != null) {
             throw CommandFailed.badConfig("--acknowledge and --resolve cannot be used together");
         }
@@ -73,7 +67,7 @@ public final class NotifyIncidentsCommand implements Verb {
                             session.screen().times().second(each.since()),
                             each.details()));
         }
-        table.print(session.screen().out(), session.screen().terminal());
+        session.print(table);
         return ExitCode.SUCCESS;
     }
 }

@@ -5,7 +5,6 @@ import io.pgbaton.cli.client.NotifierClient.LoggedMessage;
 import io.pgbaton.cli.client.PartialList;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
@@ -35,8 +34,6 @@ public final class NotifyLogCommand implements Verb {
 
     private static final int MAX_LIMIT = 10_000;
 
-    private final Session session;
-
     @Option(names = "--event", paramLabel = "NAME|ID", description = "Filter by event type or event ID")
     private String event = "";
 
@@ -62,12 +59,8 @@ public final class NotifyLogCommand implements Verb {
     @Option(names = "--json", description = "Print the log entries as JSON")
     private boolean json;
 
-    public NotifyLogCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         LogFilter filter = new LogFilter(
                 event,
                 session.namedCluster(),
@@ -78,16 +71,16 @@ public final class NotifyLogCommand implements Verb {
                 session.notifier().log(NumberRange.within("--limit", limit, 1, MAX_LIMIT), filter);
         log.unreadable().forEach(unreadable -> session.progress("skipped a message of " + unreadable.line()));
         if (json) {
-            session.screen().out().println(JsonText.of(log.all()));
+            session.printJson(log.all());
             return ExitCode.SUCCESS;
         }
         Table table = new Table("ID", "Cluster", "Event", "Target", "State", "Attempts", "Since", "Response");
-        log.all().forEach(each -> table.row(color(each.state().state()), cells(each)));
-        table.print(session.screen().out(), session.screen().terminal());
+        log.all().forEach(each -> table.row(color(each.state().state()), cells(session, each)));
+        session.print(table);
         return ExitCode.SUCCESS;
     }
 
-    private List<String> cells(LoggedMessage message) {
+    private List<String> cells(Session session, LoggedMessage message) {
         String response =
                 message.attempts().isEmpty() ? "" : message.attempts().getLast().reply();
         return List.of(

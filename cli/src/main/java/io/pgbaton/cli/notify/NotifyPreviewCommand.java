@@ -23,20 +23,14 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifyPreviewCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "TARGET", description = "Receiver, as shown by notify log")
     private String target = "";
 
     @Option(names = "--event", paramLabel = "NAME", description = "Event type to preview (default: failover_promote)")
     private String event = "failover_promote";
 
-    public NotifyPreviewCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NotifierClient.Preview preview = session.notifier().preview(target, event);
         var out = session.screen().out();
         new TreeMap<>(preview.head()).forEach((name, value) -> out.println(name + ": " + value));

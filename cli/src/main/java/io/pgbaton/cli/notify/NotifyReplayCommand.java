@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifyReplayCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(arity = "0..1", paramLabel = "ID", description = "Message ID, as shown by notify log")
     private @Nullable String id;
 
@@ -49,12 +47,8 @@ public final class NotifyReplayCommand implements Verb {
     @Option(names = "--delivered", description = "Also resend messages that were delivered successfully")
     private boolean delivered;
 
-    public NotifyReplayCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         String cluster = session.namedCluster().map(ClusterId::name).orElse(null);
         if (id == null && target == null && since == null && cluster == null) {
             throw CommandFailed.badConfig("no messages selected: specify an ID, --target, --cluster or --since");

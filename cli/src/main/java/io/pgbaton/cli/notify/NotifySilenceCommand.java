@@ -35,8 +35,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifySilenceCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(arity = "0..1", paramLabel = "CLUSTERS", description = "Cluster name, or a pattern with * and ?")
     private @Nullable String clusters;
 
@@ -61,12 +59,8 @@ public final class NotifySilenceCommand implements Verb {
     @Option(names = "--end", paramLabel = "ID", description = "End this silence immediately")
     private @Nullable String endId;
 
-    public NotifySilenceCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         boolean hasCreateOptions = duration != null || from != null || reason != null || what != null;
         if (clusters == null && endId == null && hasCreateOptions) {
             throw CommandFailed.badConfig("no clusters specified: use a name, a pattern, or \"*\" for all clusters");
@@ -100,12 +94,12 @@ public final class NotifySilenceCommand implements Verb {
                     + session.screen().times().second(until) + "; to end it early, run pgbaton notify silence --end "
                     + created.id());
         } else {
-            list();
+            list(session);
         }
         return ExitCode.SUCCESS;
     }
 
-    private void list() {
+    private void list(Session session) {
         Table table = new Table("ID", "Clusters", "Matches", "Until", "By", "Reason");
         for (Silence each : session.notifier().silences()) {
             table.row(
@@ -118,6 +112,6 @@ public final class NotifySilenceCommand implements Verb {
                             each.by(),
                             each.reason()));
         }
-        table.print(session.screen().out(), session.screen().terminal());
+        session.print(table);
     }
 }

@@ -32,8 +32,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifySubscribeCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "FILE", description = "Subscription in YAML or JSON")
     private Path file = Path.of("");
 
@@ -48,12 +46,8 @@ public final class NotifySubscribeCommand implements Verb {
             description = "Preview the messages that receivers would get, without changing anything")
     private boolean dryRun;
 
-    public NotifySubscribeCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (all == (name != null)) {
             throw CommandFailed.badConfig(
                     "specify either --as NAME for one subscription, or --all to replace all of them");
@@ -67,7 +61,7 @@ public final class NotifySubscribeCommand implements Verb {
                             text,
                             new NotifierClient.ChangeOptions(edition, session.operator(), dryRun));
             Objects.requireNonNullElse(change.previews(), List.<NotifierClient.SubscriptionChange.MessagePreview>of())
-                    .forEach(this::show);
+                    .forEach(preview -> show(session, preview));
             String names = String.join(", ", Objects.requireNonNullElse(change.subscriptions(), List.of("none")));
             session.result(
                     dryRun
@@ -87,7 +81,7 @@ public final class NotifySubscribeCommand implements Verb {
         }
     }
 
-    private void show(NotifierClient.SubscriptionChange.MessagePreview preview) {
+    private void show(Session session, NotifierClient.SubscriptionChange.MessagePreview preview) {
         var out = session.screen().out();
         out.println("--- " + preview.target());
         new TreeMap<>(Objects.requireNonNullElse(preview.head(), Map.<String, String>of()))

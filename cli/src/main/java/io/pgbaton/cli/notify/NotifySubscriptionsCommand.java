@@ -4,7 +4,6 @@ import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -27,21 +26,15 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifySubscriptionsCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Shared subscription to print")
     private @Nullable String name;
 
-    public NotifySubscriptionsCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NotifierClient.SubscriptionList list = session.notifier().listSubscriptions();
         list.complaints().forEach(session::progress);
         if (name != null) {
-            session.screen().out().println(JsonText.of(definition(list, name)));
+            session.printJson(definition(list, name));
             return ExitCode.SUCCESS;
         }
         Table table = new Table("Name", "Source", "Receivers");
@@ -52,7 +45,7 @@ public final class NotifySubscriptionsCommand implements Verb {
                                 each.name(),
                                 each.from().equals("rest") ? "notify subscribe" : "subscriptions file",
                                 String.join(", ", each.to()))));
-        table.print(session.screen().out(), session.screen().terminal());
+        session.print(table);
         return ExitCode.SUCCESS;
     }
 

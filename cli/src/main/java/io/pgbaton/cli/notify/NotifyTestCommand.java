@@ -20,17 +20,11 @@ import picocli.CommandLine.Parameters;
         })
 public final class NotifyTestCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "TARGET", description = "Receiver, as shown by notify log")
     private String target = "";
 
-    public NotifyTestCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NotifierClient.TestResult result = session.notifier().test(target, session.operator());
         String message = target + ": " + result.result() + " after " + result.millis() + " ms: " + result.reply();
         if (!result.result().equals("delivered")) {

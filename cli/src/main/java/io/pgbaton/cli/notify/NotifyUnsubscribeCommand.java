@@ -16,20 +16,14 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  pgbaton notify unsubscribe orders-team"})
 public final class NotifyUnsubscribeCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "NAME", description = "Name of the subscription")
     private String name = "";
 
     @Option(names = "--dry-run", description = "Check that the subscription can be removed, without removing it")
     private boolean dryRun;
 
-    public NotifyUnsubscribeCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         long edition = session.notifier().listSubscriptions().edition();
         NotifierClient.SubscriptionChange change = session.notifier()
                 .unsubscribe(name, new NotifierClient.ChangeOptions(edition, session.operator(), dryRun));

@@ -2,7 +2,6 @@ package io.pgbaton.cli.operation;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.fleet.ClusterConfiguration;
 import io.pgbaton.contracts.fleet.FleetSelector;
@@ -70,42 +69,41 @@ public final class ClusterConfigCommand extends OperationVerb {
             description = "For rollback: undo this operation, in the clusters that it changed")
     private @Nullable String operation;
 
-    public ClusterConfigCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (action != Action.ROLLBACK && (revision != null || operation != null)) {
             throw CommandFailed.badConfig("--revision and --operation apply only to rollback");
         }
-        boolean named = startsWithCluster();
+        boolean named = startsWithCluster(session);
         List<String> arguments = words.subList(named ? 1 : 0, words.size());
         if (action != Action.SET && action != Action.UNSET && arguments.size() != (action == Action.APPLY ? 1 : 0)) {
             throw CommandFailed.badConfig("wrong number of arguments (see pgbaton cluster config --help)");
         }
         FleetSelector selector = selection.orLocalCluster(session, named ? words.getFirst() : null);
         return switch (action) {
-            case SHOW, HISTORY -> print(session.failover().parameters(selector));
+            case SHOW, HISTORY -> print(session, session.failover().parameters(selector));
             case SET ->
                 run(
+                        session,
                         selector,
                         () -> new OperationAction.Configure(ParameterText.fromArguments(arguments), List.of(), null));
-            case UNSET -> run(selector, () -> new OperationAction.Configure(Map.of(), arguments, null));
+            case UNSET -> run(session, selector, () -> new OperationAction.Configure(Map.of(), arguments, null));
             case APPLY ->
                 run(
+                        session,
                         selector,
                         () -> new OperationAction.Configure(
                                 ParameterText.fromFile(Path.of(arguments.getFirst())), List.of(), true));
             case ROLLBACK ->
                 run(
+                        session,
                         selector,
                         () -> new OperationAction.Rollback(
                                 revision, operation == null ? null : new RequestId(operation)));
         };
     }
 
-    private boolean startsWithCluster() {
+    private boolean startsWithCluster(Session session) {
         return switch (action) {
             case SHOW, HISTORY, ROLLBACK -> !words.isEmpty();
             case SET -> words.size() > 1 && !words.getFirst().contains("=");
@@ -113,10 +111,10 @@ public final class ClusterConfigCommand extends OperationVerb {
         };
     }
 
-    private ExitCode print(List<ClusterConfiguration> clusters) {
+    private ExitCode print(Session session, List<ClusterConfiguration> clusters) {
         PrintWriter out = session.screen().out();
         if (options.isJson()) {
-            out.println(JsonText.of(clusters));
+            session.printJson(clusters);
             return ExitCode.SUCCESS;
         }
         for (ClusterConfiguration cluster : clusters) {

@@ -32,12 +32,8 @@ public final class ClusterRestartCommand extends OperationVerb {
     @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
     private boolean pending;
 
-    public ClusterRestartCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
-        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.Restart(pending));
+    public ExitCode call(Session session) {
+        return run(session, selection.orLocalCluster(session, cluster), () -> new OperationAction.Restart(pending));
     }
 }

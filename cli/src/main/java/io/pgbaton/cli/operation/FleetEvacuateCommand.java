@@ -21,15 +21,11 @@ import picocli.CommandLine.Command;
         })
 public final class FleetEvacuateCommand extends OperationVerb {
 
-    public FleetEvacuateCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         Place place = selection
                 .place(session)
                 .orElseThrow(() -> CommandFailed.badConfig("specify what to evacuate with --location or --host"));
-        return run(selection.orAll(session), () -> new OperationAction.Evacuate(place));
+        return run(session, selection.orAll(session), () -> new OperationAction.Evacuate(place));
     }
 }

@@ -21,12 +21,8 @@ public final class FleetRestartCommand extends OperationVerb {
     @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
     private boolean pending;
 
-    public FleetRestartCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
-        return run(selection.orAll(session), () -> new OperationAction.Restart(pending));
+    public ExitCode call(Session session) {
+        return run(session, selection.orAll(session), () -> new OperationAction.Restart(pending));
     }
 }

@@ -13,15 +13,12 @@ import picocli.CommandLine.Command;
         footer = {"", "Examples:", "  pgbaton fleet restore --location zone-a --parallel 50"})
 public final class FleetRestoreCommand extends OperationVerb {
 
-    public FleetRestoreCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         // An evacuated place may have no server left.
         FleetSelector selector = selection.orAll(session);
         return run(
+                session,
                 new FleetSelector(String.join(",", selector.patterns()), selector.labels(), null),
                 () -> new OperationAction.Restore(selector.place()));
     }

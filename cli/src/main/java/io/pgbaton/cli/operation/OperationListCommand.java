@@ -2,7 +2,6 @@ package io.pgbaton.cli.operation;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -20,20 +19,14 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  pgbaton operation list"})
 public final class OperationListCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--json", description = "Print the status as JSON")
     private boolean json;
 
-    public OperationListCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         List<OperationStatus> operations = session.failover().operations();
         if (json) {
-            session.screen().out().println(JsonText.of(operations));
+            session.printJson(operations);
             return ExitCode.SUCCESS;
         }
         Table table = new Table("ID", "Status", "Finished", "Created", "By", "Action");
@@ -49,7 +42,7 @@ public final class OperationListCommand implements Verb {
                                 .toString(),
                         each.operation().by(),
                         each.description())));
-        table.print(session.screen().out(), session.screen().terminal());
+        session.print(table);
         return ExitCode.SUCCESS;
     }
 }

@@ -20,8 +20,6 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  pgbaton operation show 3f2a9c1e-77b0 --follow"})
 public final class OperationShowCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "ID", description = "Operation ID, from `pgbaton operation list`")
     private String id = "";
 
@@ -31,12 +29,8 @@ public final class OperationShowCommand implements Verb {
     @Option(names = "--json", description = "Print the status as JSON")
     private boolean json;
 
-    public OperationShowCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         OperationStatus status = find(session, id);
         OperationWatch watch = new OperationWatch(session, json);
         if (follow) {
@@ -44,10 +38,7 @@ public final class OperationShowCommand implements Verb {
         }
         watch.print(status);
         if (!json) {
-            session.screen()
-                    .out()
-                    .println(OperationWatch.headline(status)
-                            + (status.problem() == null ? "" : "; " + status.problem()));
+            session.print(OperationWatch.headline(status) + (status.problem() == null ? "" : "; " + status.problem()));
         }
         return ExitCode.SUCCESS;
     }

@@ -18,19 +18,17 @@ public abstract class OperationSignalCommand implements Verb {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Session session;
     private final OperationControl.Signal signal;
 
     @Parameters(paramLabel = "ID", description = "Operation ID, from `pgbaton operation list`")
     private String id = "";
 
-    private OperationSignalCommand(Session session, OperationControl.Signal signal) {
-        this.session = session;
+    private OperationSignalCommand(OperationControl.Signal signal) {
         this.signal = signal;
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         FailoverClient failover = session.failover();
         RequestStatus sent = failover.signal(
                 OperationShowCommand.find(session, id).operation().id(), signal, session.operator());
@@ -50,8 +48,8 @@ public abstract class OperationSignalCommand implements Verb {
             description = "Pauses an operation after the steps that are in progress.",
             footer = {"", "Examples:", "  pgbaton operation pause 3f2a9c1e-77b0"})
     public static final class Pause extends OperationSignalCommand {
-        public Pause(Session session) {
-            super(session, OperationControl.Signal.PAUSE);
+        public Pause() {
+            super(OperationControl.Signal.PAUSE);
         }
     }
 
@@ -60,8 +58,8 @@ public abstract class OperationSignalCommand implements Verb {
             description = "Continues a paused or failed operation. Clusters that failed are tried again.",
             footer = {"", "Examples:", "  pgbaton operation resume 3f2a9c1e-77b0"})
     public static final class Resume extends OperationSignalCommand {
-        public Resume(Session session) {
-            super(session, OperationControl.Signal.RESUME);
+        public Resume() {
+            super(OperationControl.Signal.RESUME);
         }
     }
 
@@ -70,8 +68,8 @@ public abstract class OperationSignalCommand implements Verb {
             description = "Continues a failed operation without the clusters that failed.",
             footer = {"", "Examples:", "  pgbaton operation skip 3f2a9c1e-77b0"})
     public static final class Skip extends OperationSignalCommand {
-        public Skip(Session session) {
-            super(session, OperationControl.Signal.SKIP);
+        public Skip() {
+            super(OperationControl.Signal.SKIP);
         }
     }
 
@@ -80,8 +78,8 @@ public abstract class OperationSignalCommand implements Verb {
             description = "Ends an operation and releases its clusters. Completed steps are not undone.",
             footer = {"", "Examples:", "  pgbaton operation cancel 3f2a9c1e-77b0"})
     public static final class Cancel extends OperationSignalCommand {
-        public Cancel(Session session) {
-            super(session, OperationControl.Signal.CANCEL);
+        public Cancel() {
+            super(OperationControl.Signal.CANCEL);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.operation;
 
+import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.session.NumberRange;
@@ -25,8 +26,6 @@ import picocli.CommandLine.Option;
 /// The options and the flow that all commands share which start an operation.
 abstract class OperationVerb implements Verb {
 
-    final Session session;
-
     @Mixin
     SelectorOptions selection = new SelectorOptions();
 
@@ -39,10 +38,6 @@ abstract class OperationVerb implements Verb {
     @Option(names = "--at", paramLabel = "TIME", description = "Start at this time, such as 03:00 or 2027-01-15T03:00")
     private @Nullable String at;
 
-    OperationVerb(Session session) {
-        this.session = session;
-    }
-
     @Override
     public boolean usesHost() {
         return true;
@@ -53,14 +48,14 @@ abstract class OperationVerb implements Verb {
         return List.of(ExitCode.OPERATION_FAILED, ExitCode.OPERATION_UNFINISHED);
     }
 
-    ExitCode run(FleetSelector selector, Supplier<OperationAction> action) {
+    ExitCode run(Session session, FleetSelector selector, Supplier<OperationAction> action) {
         RequestId id = new RequestId(UUID.randomUUID().toString().substring(0, 13));
         OperationRequest request = new OperationRequest(
                 id,
                 session.operator(),
                 options.isDryRun(),
                 selector,
-                SelectorOptions.checked(action),
+                CommandFailed.validated(action),
                 NumberRange.within("--parallel", parallel, 1, Operation.MAX_PARALLEL),
                 at == null ? null : PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault()));
         OperationStatus plan = session.failover().start(request);

@@ -3,14 +3,12 @@ package io.pgbaton.cli.operation;
 import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.request.RequestRunner;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.OperationTask;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -36,12 +34,11 @@ final class OperationWatch {
     }
 
     void print(OperationStatus status) {
-        PrintWriter out = session.screen().out();
         if (json) {
-            out.println(JsonText.of(status));
+            session.printJson(status);
         } else {
             status.clusters()
-                    .forEach(each -> out.println(each.cluster() + ": "
+                    .forEach(each -> session.print(each.cluster() + ": "
                             + (each.message().isEmpty() ? each.stage().word() : each.message())));
         }
     }
@@ -137,7 +134,7 @@ final class OperationWatch {
             case PREPARING, RUNNING, PAUSED -> throw new CommandFailed(ExitCode.OPERATION_UNFINISHED, headline(status));
             case SCHEDULED, DONE -> {
                 if (!json) {
-                    session.screen().out().println(headline(status));
+                    session.print(headline(status));
                 }
             }
         }

@@ -35,7 +35,7 @@ final class SelectorOptions {
         String host = session.host().orElse(null);
         return location == null && host == null
                 ? Optional.empty()
-                : Optional.of(checked(() -> new Place(location, host)));
+                : Optional.of(CommandFailed.validated(() -> new Place(location, host)));
     }
 
     boolean isGiven(Session session) {
@@ -72,18 +72,9 @@ final class SelectorOptions {
         }
         Place place = place(session).orElse(null);
         String pattern = cluster.map(ClusterId::name).orElse(name);
-        return checked(() -> new FleetSelector(
+        return CommandFailed.validated(() -> new FleetSelector(
                 pattern == null && labels.isEmpty() && place == null ? fallback.get() : pattern,
                 Labels.parse(String.join(",", labels)),
                 place));
-    }
-
-    /// Turns a rejected value into a usage error.
-    static <T> T checked(Supplier<T> value) {
-        try {
-            return value.get();
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
-        }
     }
 }

@@ -32,12 +32,9 @@ public final class SiteSetCommand extends OperationVerb {
             description = "Locations of the standby site")
     private List<String> locations = List.of();
 
-    public SiteSetCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
-        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.DefineSite(locations));
+    public ExitCode call(Session session) {
+        return run(
+                session, selection.orLocalCluster(session, cluster), () -> new OperationAction.DefineSite(locations));
     }
 }

@@ -32,12 +32,8 @@ public final class SiteSwitchoverCommand extends OperationVerb {
     @Option(names = "--to", required = true, paramLabel = "LOCATION", description = "A location of the site to promote")
     private String location = "";
 
-    public SiteSwitchoverCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
-        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.SwitchSite(location));
+    public ExitCode call(Session session) {
+        return run(session, selection.orLocalCluster(session, cluster), () -> new OperationAction.SwitchSite(location));
     }
 }

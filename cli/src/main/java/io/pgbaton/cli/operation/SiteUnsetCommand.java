@@ -21,12 +21,9 @@ public final class SiteUnsetCommand extends OperationVerb {
             description = "Cluster name (default: from the selector, --cluster or -f)")
     private @Nullable String cluster;
 
-    public SiteUnsetCommand(Session session) {
-        super(session);
-    }
-
     @Override
-    public ExitCode call() {
-        return run(selection.orLocalCluster(session, cluster), () -> new OperationAction.DefineSite(List.of()));
+    public ExitCode call(Session session) {
+        return run(
+                session, selection.orLocalCluster(session, cluster), () -> new OperationAction.DefineSite(List.of()));
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.cli.outcome;
 
 import java.io.Serial;
+import java.util.function.Supplier;
 
 /// Aborts a command with an exit code. The message is one line that states the problem and how to fix it.
 public final class CommandFailed extends RuntimeException {
@@ -17,6 +18,15 @@ public final class CommandFailed extends RuntimeException {
 
     public static CommandFailed badConfig(String message) {
         return new CommandFailed(ExitCode.BAD_CONFIG, message);
+    }
+
+    /// Turns a rejected value into a usage error.
+    public static <T> T validated(Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException e) {
+            throw badConfig(String.valueOf(e.getMessage()));
+        }
     }
 
     public ExitCode exitCode() {

@@ -5,6 +5,7 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -30,13 +31,17 @@ public final class NodeSelector {
 
     /// Returns the member with this name or ID.
     public static NodeId find(String nameOrId, ClusterView view) {
+        return lookUp(nameOrId, view)
+                .orElseThrow(() -> CommandFailed.badConfig("cluster " + view.cluster() + " has no node \"" + nameOrId
+                        + "\"; known nodes: " + namesOf(view)));
+    }
+
+    public static Optional<NodeId> lookUp(String nameOrId, ClusterView view) {
         return view.members().stream()
                 .filter(member -> member.profile().name().equals(nameOrId)
                         || member.node().toString().equals(nameOrId))
                 .map(ClusterView.Member::node)
-                .findFirst()
-                .orElseThrow(() -> CommandFailed.badConfig("cluster " + view.cluster() + " has no node \"" + nameOrId
-                        + "\"; known nodes: " + namesOf(view)));
+                .findFirst();
     }
 
     private static String namesOf(ClusterView view) {

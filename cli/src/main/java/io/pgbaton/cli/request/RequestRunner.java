@@ -3,7 +3,7 @@ package io.pgbaton.cli.request;
 import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.RequestStatus;
@@ -21,6 +21,10 @@ public final class RequestRunner {
     private final FailoverClient failover;
     private final RequestOptions options;
     private final boolean nested;
+
+    public RequestRunner(Session session, RequestOptions options) {
+        this(session, session.failover(), options);
+    }
 
     public RequestRunner(Session session, FailoverClient failover, RequestOptions options) {
         this(session, failover, options, false);
@@ -53,6 +57,35 @@ public final class RequestRunner {
         }
     }
 
+    /// Runs a request that either succeeds or fails. A refusal is a usage error.
+    public ExitCode run(OperatorRequest request, ExitCode whenFailed, String whenDone) {
+        return run(request, whenFailed, ExitCode.BAD_CONFIG, whenDone);
+    }
+
+    public ExitCode run(OperatorRequest request, ExitCode whenFailed, ExitCode whenRefused, String whenDone) {
+        Result result = submitAndWait(request);
+        if (isDryRun() && result.status().state() != RequestStatus.State.REFUSED) {
+            printResult("dry run: nothing was changed");
+            return ExitCode.SUCCESS;
+        }
+        return switch (result.status().state()) {
+            case DONE -> {
+                printResult("done in " + Amounts.millis(result.elapsed().toMillis()) + ": " + whenDone);
+                yield ExitCode.SUCCESS;
+            }
+            case REFUSED ->
+                throw new CommandFailed(
+                        whenRefused, request.name() + (isDryRun() ? " would be refused: " : ": ") + result.lastStep());
+            case FAILED -> throw new CommandFailed(whenFailed, request.name() + " failed: " + result.lastStep());
+            case RUNNING ->
+                throw new CommandFailed(
+                        whenFailed,
+                        request.name() + " is still running after "
+                                + Amounts.millis(result.elapsed().toMillis())
+                                + ": follow its progress with pgbaton cluster event --cluster " + request.cluster());
+        };
+    }
+
     public Result submitAndWait(OperatorRequest request) {
         long start = System.nanoTime();
         StepPrinter steps = new StepPrinter(session, options.isJson());
@@ -70,7 +103,7 @@ public final class RequestRunner {
         }
         steps.end();
         if (options.isJson() && !nested) {
-            session.screen().out().println(JsonText.of(status));
+            session.printJson(status);
         }
         return new Result(status, Duration.ofNanos(System.nanoTime() - start));
     }
@@ -89,7 +122,7 @@ public final class RequestRunner {
     /// Prints the final line of human-readable output. Does nothing with `--json`.
     public void printResult(String line) {
         if (!options.isJson()) {
-            session.screen().out().println(line);
+            session.print(line);
         }
     }
 

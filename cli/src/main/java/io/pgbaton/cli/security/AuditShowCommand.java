@@ -2,7 +2,6 @@ package io.pgbaton.cli.security;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
@@ -28,17 +27,11 @@ public final class AuditShowCommand implements Verb {
 
     private static final int MAX_LIMIT = 5_000;
 
-    private final Session session;
-
     @Option(names = "--limit", paramLabel = "N", description = "Maximum number of entries (default: 20)")
     private int limit = 20;
 
     @Option(names = "--json", description = "Print all fields as JSON, with times in UTC")
     private boolean json;
-
-    public AuditShowCommand(Session session) {
-        this.session = session;
-    }
 
     /// An entry whose event could be parsed.
     record ParsedEntry(long position, ClusterEvent event, String hash) {
@@ -57,16 +50,16 @@ public final class AuditShowCommand implements Verb {
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         NumberRange.within("--limit", limit, 1, MAX_LIMIT);
         List<AuditEntry> entries = session.monitor().newestAudit(limit);
         List<ParsedEntry> parsed = entries.stream()
                 .flatMap(entry -> ParsedEntry.of(entry).stream())
                 .toList();
         if (json) {
-            session.screen().out().println(JsonText.of(parsed));
+            session.printJson(parsed);
         } else {
-            table(parsed).print(session.screen().out(), session.screen().terminal());
+            session.print(table(session, parsed));
         }
         if (parsed.size() < entries.size()) {
             session.progress((entries.size() - parsed.size()) + " entries are unreadable: run pgbaton audit verify");
@@ -81,7 +74,7 @@ public final class AuditShowCommand implements Verb {
         return facts.containsKey("client") ? address + " for " + facts.get("client") : address;
     }
 
-    private Table table(List<ParsedEntry> entries) {
+    private Table table(Session session, List<ParsedEntry> entries) {
         Table table = new Table("No.", "Timestamp", "Who", "From", "Cluster", "Event", "Details");
         for (ParsedEntry entry : entries) {
             ClusterEvent event = entry.event();

@@ -3,7 +3,6 @@ package io.pgbaton.cli.security;
 import io.pgbaton.cli.client.MonitorClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.AuditEntry;
@@ -29,8 +28,6 @@ import picocli.CommandLine.Option;
         })
 public final class AuditVerifyCommand implements Verb {
 
-    private final Session session;
-
     @Option(
             names = "--known",
             paramLabel = "NO:HASH",
@@ -39,10 +36,6 @@ public final class AuditVerifyCommand implements Verb {
 
     @Option(names = "--json", description = "Print the result as JSON")
     private boolean json;
-
-    public AuditVerifyCommand(Session session) {
-        this.session = session;
-    }
 
     /// `problem` is null if the chain is intact. `end` is the last valid entry, for use with `--known`.
     record Verified(long entries, String end, @Nullable String problem) {}
@@ -53,18 +46,16 @@ public final class AuditVerifyCommand implements Verb {
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (known != null && !known.matches("\\d{1,18}:[0-9a-f]{64}")) {
             throw CommandFailed.badConfig("--known \"" + known
                     + "\" is invalid: use the value from an earlier run, such as 4711:5f0c… with all 64 digits");
         }
         Verified verified = verify(session.monitor());
         if (json) {
-            session.screen().out().println(JsonText.of(verified));
+            session.printJson(verified);
         } else if (verified.problem() == null) {
-            session.screen()
-                    .out()
-                    .println("Audit log is intact: " + verified.entries() + " entries\nLast entry: " + verified.end());
+            session.print("Audit log is intact: " + verified.entries() + " entries\nLast entry: " + verified.end());
         } else {
             session.screen().err().println("pgbaton: " + verified.problem());
         }

@@ -35,6 +35,10 @@ public final class CaDirectoryOptions {
         return CertificateAuthority.open(fleet(session).authority(), InstantSource.system());
     }
 
+    CaOperator operator(Session session) {
+        return new CaOperator(fleet(session), session.operator());
+    }
+
     /// Parses an identity, such as `node/orders/1`, `service/monitor/s1`, `server/kafka-1` or
     /// `person/alice/operator/orders-*`.
     static Identity identity(String fleet, String text) {

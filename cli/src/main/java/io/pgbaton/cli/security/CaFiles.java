@@ -5,7 +5,6 @@ import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -85,7 +84,7 @@ final class CaFiles {
 
     static void writeSecret(Path file, String text) {
         try {
-            PrivateFile.write(file, text.getBytes(StandardCharsets.US_ASCII));
+            PrivateFile.write(file, text);
         } catch (IOException e) {
             throw new CredentialsException("cannot write " + file + ": " + e.getMessage());
         }

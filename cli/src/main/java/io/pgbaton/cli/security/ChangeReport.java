@@ -1,7 +1,6 @@
 package io.pgbaton.cli.security;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class ChangeReport {
 
     public ExitCode finish() {
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(new Result(done, next, options.isDryRun())));
+            session.printJson(new Result(done, next, options.isDryRun()));
             return ExitCode.SUCCESS;
         }
         if (options.isDryRun()) {

@@ -36,8 +36,6 @@ import picocli.CommandLine.Option;
         })
 public final class NodeEnrolCommand implements Verb {
 
-    private final Session session;
-
     @Option(
             names = "--join",
             paramLabel = "TOKEN",
@@ -68,12 +66,8 @@ public final class NodeEnrolCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public NodeEnrolCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         JoinToken join = JoinToken.parse(token);
         Optional<EnrolledNode> node = session.agentConf().map(EnrolledNode::new);
         if (node.isEmpty() && output == null) {
@@ -108,8 +102,8 @@ public final class NodeEnrolCommand implements Verb {
             String before = Files.readString(conf.file(), StandardCharsets.ISO_8859_1);
             Files.writeString(
                     conf.file(),
-                    (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + "\n# by pgbaton node enrol\ncredentials='"
-                            + path.toString().replace("'", "''") + "'\n",
+                    (before.isEmpty() || before.endsWith("\n") ? "" : "\n") + "\n# by pgbaton node enrol\ncredentials="
+                            + AgentConf.quoted(path.toString()) + "\n",
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw CommandFailed.badConfig("the credentials were created, but " + conf.file() + " is not writable: add"

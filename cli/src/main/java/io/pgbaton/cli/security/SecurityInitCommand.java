@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,8 +43,6 @@ import picocli.CommandLine.Parameters;
 public final class SecurityInitCommand implements Verb {
 
     private static final Duration ADMIN_TOKEN_LIFETIME = Duration.ofDays(30);
-
-    private final Session session;
 
     @Option(names = "--fleet", paramLabel = "NAME", required = true, description = "Name of the fleet, such as prod")
     private String name = "";
@@ -81,12 +78,8 @@ public final class SecurityInitCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public SecurityInitCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         SecurityDirectory fleet = new SecurityDirectory(
                 Optional.ofNullable(directory).orElseGet(() -> CaDirectoryOptions.defaultDirectory(session)));
         boolean resuming = Files.exists(unfinishedMarker(fleet));
@@ -99,7 +92,7 @@ public final class SecurityInitCommand implements Verb {
             services = List.of(localHostName());
         }
         String address = issuer == null ? "https://" + services.getFirst() + ":8741" : issuer;
-        List<Identity> components = components();
+        List<Identity> components = CommandFailed.validated(this::components);
         validateAddresses(address);
         ChangeReport changes = new ChangeReport(session, options);
         changes.apply(
@@ -165,22 +158,18 @@ public final class SecurityInitCommand implements Verb {
     }
 
     private List<Identity> components() {
-        try {
-            List<Identity> components = new ArrayList<>();
-            for (String host : services) {
-                for (Identity.Kind kind : Identity.Kind.values()) {
-                    components.add(new Identity.Service(name, kind, host));
-                }
+        List<Identity> components = new ArrayList<>();
+        for (String host : services) {
+            for (Identity.Kind kind : Identity.Kind.values()) {
+                components.add(new Identity.Service(name, kind, host));
             }
-            for (String broker : brokers) {
-                String host = hostOf(broker);
-                components.add(new Identity.Server(name, host.startsWith("kafka") ? host : "kafka-" + host));
-            }
-            components.add(new Identity.Person(name, "admin", AccessRole.ADMIN.word(), "*"));
-            return components;
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
         }
+        for (String broker : brokers) {
+            String host = hostOf(broker);
+            components.add(new Identity.Server(name, host.startsWith("kafka") ? host : "kafka-" + host));
+        }
+        components.add(new Identity.Person(name, "admin", AccessRole.ADMIN.word(), "*"));
+        return components;
     }
 
     private static String hostOf(String broker) {
@@ -198,11 +187,7 @@ public final class SecurityInitCommand implements Verb {
                         .toList();
             case Identity.Node _, Identity.Person _ -> List.of();
         };
-        List<String> hosts = ownHosts.isEmpty()
-                ? ownHosts
-                : Stream.concat(ownHosts.stream(), CertificateHosts.LOCAL.stream())
-                        .distinct()
-                        .toList();
+        List<String> hosts = ownHosts.isEmpty() ? ownHosts : CertificateHosts.withLocal(ownHosts);
         if (component instanceof Identity.Service service) {
             CaFiles.createFor(service.kind(), fleet.component(component).path());
         }

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.security;
 
 import io.pgbaton.authority.CaDirectory;
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.SecurityDirectory;
@@ -42,8 +41,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class SecurityIssueCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             paramLabel = "IDENTITY",
             description =
@@ -69,12 +66,8 @@ public final class SecurityIssueCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public SecurityIssueCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         CertificateAuthority authority = caDirectory.authority(session);
         Identity identity = CaDirectoryOptions.identity(authority.fleet(), identityText);
         if (identity instanceof Identity.Person person) {
@@ -89,12 +82,13 @@ public final class SecurityIssueCommand implements Verb {
                 CaFiles.createFor(service.kind(), directory);
             }
             new CredentialsWriter(authority, CredentialsWriter.validityOf(identity)).write(identity, hosts, directory);
-            new CaJournal(authority.directory(), authority.clock())
-                    .add(
+            caDirectory
+                    .operator(session)
+                    .record(
                             identity instanceof Identity.Node ? EventKind.NODE_ENROLLED : EventKind.ACCESS_GRANTED,
                             identity instanceof Identity.Node node ? node.cluster() : ClusterId.FLEET,
-                            session.operator() + " issued credentials for " + identity.uri(),
-                            Map.of("principal", session.operator(), "identity", identity.uri()));
+                            " issued credentials for " + identity.uri(),
+                            Map.of("identity", identity.uri()));
         });
         changes.addNextStep(
                 "Copy the directory to its host, change its owner to the user that will use it, then delete it here");
@@ -131,10 +125,6 @@ public final class SecurityIssueCommand implements Verb {
         if (AccessRole.named(person.role()).isEmpty()) {
             throw CommandFailed.badConfig("unknown role \"" + person.role() + "\": expected viewer, operator or admin");
         }
-        try {
-            new Grant(AccessRole.VIEWER, person.clusters());
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
-        }
+        CommandFailed.validated(() -> new Grant(AccessRole.VIEWER, person.clusters()));
     }
 }

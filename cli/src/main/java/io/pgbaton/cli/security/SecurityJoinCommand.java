@@ -1,9 +1,7 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
@@ -36,8 +34,6 @@ import picocli.CommandLine.Parameters;
             "  pgbaton security join orders 2 --hosts 'db2.example.org,10.0.0.*' --for 10min"
         })
 public final class SecurityJoinCommand implements Verb {
-
-    private final Session session;
 
     @Parameters(index = "0", paramLabel = "CLUSTER", description = "Cluster of the node")
     private String cluster = "";
@@ -72,12 +68,8 @@ public final class SecurityJoinCommand implements Verb {
             Instant until,
             @Nullable String token) {}
 
-    public SecurityJoinCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId clusterId = Session.parseCluster(cluster);
         NodeId nodeId = Session.parseNode("NODE", node);
         Duration lifetime = duration == null ? JoinTokens.DEFAULT_VALIDITY : TimeSpan.parse("--for", duration);
@@ -86,20 +78,20 @@ public final class SecurityJoinCommand implements Verb {
         String token = null;
         if (!options.isDryRun()) {
             token = tokens.create(clusterId, nodeId, hosts, lifetime).encoded();
-            new CaJournal(tokens.directory(), tokens.clock())
-                    .add(
+            caDirectory
+                    .operator(session)
+                    .record(
                             EventKind.ACCESS_GRANTED,
                             clusterId,
-                            session.operator() + " created a join token for node " + nodeId + " of " + clusterId
-                                    + ", valid until " + until,
-                            Map.of("principal", session.operator(), "action", "join", "node", nodeId.toString()));
+                            " created a join token for node " + nodeId + " of " + clusterId + ", valid until " + until,
+                            Map.of("action", "join", "node", nodeId.toString()));
         }
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(new CreatedJoinToken(clusterId, nodeId, until, token)));
+            session.printJson(new CreatedJoinToken(clusterId, nodeId, until, token));
             return ExitCode.SUCCESS;
         }
         if (token != null) {
-            session.screen().out().println(token);
+            session.print(token);
         }
         session.progress((token == null ? "dry run: a token would be" : "The token is") + " valid for one use until "
                 + session.screen().times().second(until) + ". On the host of node " + nodeId + " of " + clusterId

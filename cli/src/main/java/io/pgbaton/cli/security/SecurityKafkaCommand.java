@@ -4,7 +4,6 @@ import io.pgbaton.authority.kafka.KafkaAcl;
 import io.pgbaton.authority.kafka.KafkaAcls;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.credentials.AccessRole;
@@ -46,8 +45,6 @@ public final class SecurityKafkaCommand implements Verb {
 
     private static final String ANY_BROKER = "BROKER:9093";
 
-    private final Session session;
-
     @Option(names = "--bus", paramLabel = "HOST:PORT[,...]", description = "Kafka bootstrap servers")
     private @Nullable String bus;
 
@@ -73,10 +70,6 @@ public final class SecurityKafkaCommand implements Verb {
     /// it lists only the settings that differ on a broker.
     record KafkaSetup(List<String> brokerSettings, List<String> commands, boolean applied) {}
 
-    public SecurityKafkaCommand(Session session) {
-        this.session = session;
-    }
-
     /// Returns the client properties that let Kafka's command-line tools use the credentials in `directory`.
     static String clientSettings(Path directory) {
         return "security.protocol=SSL\n" + files(new CredentialsDirectory(directory.toAbsolutePath()));
@@ -101,14 +94,14 @@ public final class SecurityKafkaCommand implements Verb {
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         CredentialsDirectory admin =
                 files.fleet(session).component(new Identity.Person("any", "admin", AccessRole.ADMIN.word(), "*"));
         KafkaSetup setup = apply ? applied(admin) : describe(admin);
         if (json) {
-            session.screen().out().println(JsonText.of(setup));
+            session.printJson(setup);
         } else {
-            print(setup);
+            print(session, setup);
         }
         return ExitCode.SUCCESS;
     }
@@ -140,7 +133,7 @@ public final class SecurityKafkaCommand implements Verb {
         }
     }
 
-    private void print(KafkaSetup setup) {
+    private void print(Session session, KafkaSetup setup) {
         var out = session.screen().out();
         if (setup.applied()) {
             out.println("done: ACLs and quotas are applied");

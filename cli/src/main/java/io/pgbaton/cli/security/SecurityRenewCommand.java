@@ -1,6 +1,5 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.Readmission;
@@ -52,8 +51,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class SecurityRenewCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             arity = "0..*",
             paramLabel = "PART",
@@ -76,12 +73,8 @@ public final class SecurityRenewCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public SecurityRenewCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         SecurityDirectory fleet = caDirectory.fleet(session);
         List<CredentialsDirectory> components = fleet.components();
         names.stream()
@@ -93,12 +86,12 @@ public final class SecurityRenewCommand implements Verb {
                 });
         ChangeReport changes = new ChangeReport(session, options);
         if (readmit != null) {
-            readmit(changes, TimeSpan.parse("--readmit", readmit));
+            readmit(session, changes, TimeSpan.parse("--readmit", readmit));
         }
         List<String> users = new ArrayList<>();
         for (CredentialsDirectory component : components) {
             if (names.isEmpty() || names.stream().anyMatch(component.path()::endsWith)) {
-                renew(fleet, component, changes).ifPresent(users::add);
+                renew(session, fleet, component, changes).ifPresent(users::add);
             }
         }
         if (!users.isEmpty()) {
@@ -113,26 +106,23 @@ public final class SecurityRenewCommand implements Verb {
         return changes.finish();
     }
 
-    private void readmit(ChangeReport changes, Duration duration) {
+    private void readmit(Session session, ChangeReport changes, Duration duration) {
         CertificateAuthority authority = caDirectory.authority(session);
         String description = "allow components to renew expired certificates until "
                 + session.screen().times().second(Instant.now().plus(duration));
         changes.apply(description, () -> {
             new Readmission(authority.directory(), authority.clock()).open(duration);
-            new CaJournal(authority.directory(), authority.clock())
-                    .add(
-                            EventKind.ACCESS_GRANTED,
-                            ClusterId.FLEET,
-                            session.operator() + ": " + description,
-                            Map.of("principal", session.operator(), "action", "readmit"));
+            caDirectory
+                    .operator(session)
+                    .record(EventKind.ACCESS_GRANTED, ClusterId.FLEET, ": " + description, Map.of("action", "readmit"));
         });
     }
 
     /// Renews the certificate if it is due. If it belongs to a user and cannot be renewed on this host, returns the
     /// identity to pass to `security issue`.
-    private Optional<String> renew(SecurityDirectory fleet, CredentialsDirectory component, ChangeReport changes) {
-        X509Certificate certificate =
-                PemFile.certificates(component.certificate()).getFirst();
+    private Optional<String> renew(
+            Session session, SecurityDirectory fleet, CredentialsDirectory component, ChangeReport changes) {
+        X509Certificate certificate = PemFile.certificate(component.certificate());
         Identity identity = Identity.of(certificate)
                 .orElseThrow(() -> CommandFailed.badConfig(component.certificate() + " is not a pgbaton certificate"));
         boolean hasCaKey = Files.exists(fleet.authority().key());

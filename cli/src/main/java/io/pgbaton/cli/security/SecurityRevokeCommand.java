@@ -1,11 +1,9 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.JoinTokens;
 import io.pgbaton.authority.NodeAdmissions;
-import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -43,8 +41,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class SecurityRevokeCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             paramLabel = "IDENTITY|SERIAL",
             description = "Identity or serial number, as shown by `security status`")
@@ -56,27 +52,23 @@ public final class SecurityRevokeCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public SecurityRevokeCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         CertificateAuthority authority = caDirectory.authority(session);
         ChangeReport changes = new ChangeReport(session, options);
         if (target.matches("[0-9a-fA-F]{16,40}")) {
             Path copy =
                     authority.directory().issued().resolve(IssuedCertificates.hex(new BigInteger(target, 16)) + ".crt");
             if (Files.exists(copy)
-                    && Identity.of(PemFile.certificates(copy).getFirst()).orElse(null) instanceof Identity.Node node) {
-                withdrawJoinToken(authority, changes, node);
+                    && Identity.of(PemFile.certificate(copy)).orElse(null) instanceof Identity.Node node) {
+                withdrawJoinToken(session, authority, changes, node);
             }
-            revoke(authority, changes, target, ClusterId.FLEET, () -> List.of(new BigInteger(target, 16)));
+            revoke(session, changes, target, ClusterId.FLEET, () -> List.of(new BigInteger(target, 16)));
             return changes.finish();
         }
         Identity identity = CaDirectoryOptions.identity(authority.fleet(), target);
         if (identity instanceof Identity.Node node) {
-            withdrawJoinToken(authority, changes, node);
+            withdrawJoinToken(session, authority, changes, node);
         }
         List<BigInteger> serials = notRevoked(authority, identity);
         if (serials.isEmpty() && changes.isEmpty()) {
@@ -86,7 +78,7 @@ public final class SecurityRevokeCommand implements Verb {
         if (!serials.isEmpty()) {
             // Look up the certificates again while revoking, because an attacker may have renewed one in the
             // meantime.
-            revoke(authority, changes, identity.uri(), cluster, () -> notRevoked(authority, identity));
+            revoke(session, changes, identity.uri(), cluster, () -> notRevoked(authority, identity));
         }
         changes.addNextStep(
                 "Kafka does not check the revocation list or close existing connections. Restart the brokers if an attacker could flood Kafka (see docs/security/key-rotation.md)");
@@ -94,7 +86,8 @@ public final class SecurityRevokeCommand implements Verb {
     }
 
     /// Withdraws the node's join token. This must happen first, or the token could be used during the revocation.
-    private void withdrawJoinToken(CertificateAuthority authority, ChangeReport changes, Identity.Node node) {
+    private void withdrawJoinToken(
+            Session session, CertificateAuthority authority, ChangeReport changes, Identity.Node node) {
         NodeAdmissions admissions = new NodeAdmissions(authority.directory(), authority.clock());
         if (admissions.isAdmitted(node)) {
             changes.apply("withdraw the admission of " + node.uri(), () -> admissions.withdraw(node));
@@ -105,12 +98,13 @@ public final class SecurityRevokeCommand implements Verb {
         if (tokens.isOpen(node.cluster(), node.node())) {
             changes.apply("withdraw the unused join token of " + node.uri(), () -> {
                 tokens.withdraw(node.cluster(), node.node());
-                new CaJournal(authority.directory(), authority.clock())
-                        .add(
+                caDirectory
+                        .operator(session)
+                        .record(
                                 EventKind.CREDENTIALS_REVOKED,
                                 node.cluster(),
-                                session.operator() + " withdrew the join token of " + node.uri(),
-                                Map.of("principal", session.operator(), "identity", node.uri()));
+                                " withdrew the join token of " + node.uri(),
+                                Map.of("identity", node.uri()));
             });
         }
     }
@@ -131,14 +125,15 @@ public final class SecurityRevokeCommand implements Verb {
     }
 
     private void revoke(
-            CertificateAuthority authority,
+            Session session,
             ChangeReport changes,
             String owner,
             ClusterId cluster,
             Supplier<List<BigInteger>> serials) {
         changes.apply(
                 "revoke " + owner + " (credentials affected: " + serials.get().size() + ")",
-                () -> new Revocation(authority, caDirectory.fleet(session), session.operator())
-                        .run(serials, cluster, "the certificates of " + owner, Map.of("identity", owner)));
+                () -> caDirectory
+                        .operator(session)
+                        .revoke(serials, cluster, "the certificates of " + owner, Map.of("identity", owner)));
     }
 }

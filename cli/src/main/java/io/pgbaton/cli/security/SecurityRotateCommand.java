@@ -1,13 +1,8 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.SecurityDirectory;
-import io.pgbaton.authority.rotation.CaRotation;
-import io.pgbaton.authority.rotation.DecisionRotation;
-import io.pgbaton.authority.rotation.HeartbeatRotation;
 import io.pgbaton.authority.rotation.KeyRotation;
 import io.pgbaton.authority.rotation.RotationStep;
-import io.pgbaton.authority.rotation.TokenRotation;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
@@ -45,8 +40,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class SecurityRotateCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             index = "0",
             paramLabel = "KEY",
@@ -68,22 +61,18 @@ public final class SecurityRotateCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public SecurityRotateCommand(Session session) {
-        this.session = session;
-    }
-
     /// Runs the step under a file lock. Two concurrent runs could otherwise activate a key that was never
     /// distributed.
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         SecurityDirectory fleet = caDirectory.fleet(session);
         if (step == null || options.isDryRun() || !Files.isDirectory(fleet.path())) {
-            return call(fleet);
+            return rotate(session, fleet);
         }
         try (FileChannel file = PrivateFile.openLock(fleet.path().resolve("rotation.lock"));
                 FileLock lock = file.tryLock()) {
             if (lock != null) {
-                return call(fleet);
+                return rotate(session, fleet);
             }
         } catch (OverlappingFileLockException _) {
             // This process already holds the lock.
@@ -94,8 +83,12 @@ public final class SecurityRotateCommand implements Verb {
                 "another key rotation command is running: try again when it has finished, and check its progress with `pgbaton security status`");
     }
 
-    private ExitCode call(SecurityDirectory fleet) {
-        KeyRotation rotation = rotation(fleet);
+    private ExitCode rotate(Session session, SecurityDirectory fleet) {
+        KeyRotation rotation = KeyRotation.all(fleet, InstantSource.system()).get(key);
+        if (rotation == null) {
+            throw CommandFailed.badConfig(
+                    "unknown key \"" + key + "\": expected authority, decisions, heartbeats or tokens");
+        }
         ChangeReport changes = new ChangeReport(session, options);
         if (step == null) {
             String status = rotation.progress().orElse("no rotation is in progress; next: prepare");
@@ -111,14 +104,15 @@ public final class SecurityRotateCommand implements Verb {
                         "unknown step \"" + step + "\": expected prepare, use or finish, in that order");
         };
         switch (requested) {
-            case RotationStep.Due(String description, Runnable action) -> applyStep(changes, description, action);
+            case RotationStep.Due(String description, Runnable action) ->
+                applyStep(session, changes, description, action);
             case RotationStep.Done(String description) -> changes.skip("nothing to do: " + description);
             case RotationStep.OutOfOrder(String description) -> throw CommandFailed.badConfig(description);
             case RotationStep.TooEarly(String description, Runnable action) -> {
                 if (!now) {
                     throw CommandFailed.badConfig(description + " (use --now to skip the wait)");
                 }
-                applyStep(changes, "skip the wait, although " + description, action);
+                applyStep(session, changes, "skip the wait, although " + description, action);
             }
         }
         if (!options.isDryRun()) {
@@ -127,29 +121,16 @@ public final class SecurityRotateCommand implements Verb {
         return changes.finish();
     }
 
-    private KeyRotation rotation(SecurityDirectory fleet) {
-        InstantSource clock = InstantSource.system();
-        return switch (key) {
-            case "authority" -> new CaRotation(fleet, clock);
-            case "decisions" -> new DecisionRotation(fleet, clock);
-            case "heartbeats" -> new HeartbeatRotation(fleet, clock);
-            case "tokens" -> new TokenRotation(fleet, clock);
-            default ->
-                throw CommandFailed.badConfig(
-                        "unknown key \"" + key + "\": expected authority, decisions, heartbeats or tokens");
-        };
-    }
-
-    private void applyStep(ChangeReport changes, String description, Runnable action) {
+    private void applyStep(Session session, ChangeReport changes, String description, Runnable action) {
         changes.apply(description, () -> {
             action.run();
-            new CaJournal(caDirectory.fleet(session).authority(), InstantSource.system())
-                    .add(
+            caDirectory
+                    .operator(session)
+                    .record(
                             EventKind.KEY_ROTATED,
                             ClusterId.FLEET,
-                            session.operator() + " ran step " + step + " of the " + key + " key rotation: "
-                                    + description,
-                            Map.of("principal", session.operator(), "key", key, "step", String.valueOf(step)));
+                            " ran step " + step + " of the " + key + " key rotation: " + description,
+                            Map.of("key", key, "step", String.valueOf(step)));
         });
     }
 }

@@ -3,16 +3,10 @@ package io.pgbaton.cli.security;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.JoinTokens;
-import io.pgbaton.authority.SecurityDirectory;
 import io.pgbaton.authority.TokenIssuer;
-import io.pgbaton.authority.rotation.CaRotation;
-import io.pgbaton.authority.rotation.DecisionRotation;
-import io.pgbaton.authority.rotation.HeartbeatRotation;
 import io.pgbaton.authority.rotation.KeyRotation;
-import io.pgbaton.authority.rotation.TokenRotation;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Color;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
@@ -45,8 +39,6 @@ public final class SecurityStatusCommand implements Verb {
     /// exit status. It is still listed, because it can still be revoked.
     private static final Duration EXPIRED_REPORT_PERIOD = Duration.ofDays(30);
 
-    private final Session session;
-
     @Option(names = "--json", description = "Print the status as JSON")
     private boolean json;
 
@@ -74,22 +66,18 @@ public final class SecurityStatusCommand implements Verb {
             List<TokenIssuer.Holder> tokens,
             Map<String, String> rotations) {}
 
-    public SecurityStatusCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.ISSUES_FOUND);
     }
 
     @Override
-    public ExitCode call() {
-        SecurityStatus status = status();
+    public ExitCode call(Session session) {
+        SecurityStatus status = status(session);
         if (json) {
-            session.screen().out().println(JsonText.of(status));
+            session.printJson(status);
         } else {
-            print(status);
+            print(session, status);
         }
         Instant cutoff = Instant.now().minus(EXPIRED_REPORT_PERIOD);
         return status.certificates().stream()
@@ -99,7 +87,7 @@ public final class SecurityStatusCommand implements Verb {
                 : ExitCode.SUCCESS;
     }
 
-    private SecurityStatus status() {
+    private SecurityStatus status(Session session) {
         CertificateAuthority authority = caDirectory.authority(session);
         IssuedCertificates issued = new IssuedCertificates(authority.directory());
         Set<BigInteger> revoked = issued.revoked();
@@ -119,7 +107,7 @@ public final class SecurityStatusCommand implements Verb {
                                 .map(offer -> new OpenJoinToken(offer.cluster(), offer.node(), offer.until()))
                                 .toList(),
                 new TokenIssuer(authority).holders(),
-                rotations());
+                rotations(session));
     }
 
     private static State state(X509Certificate certificate, Set<BigInteger> revoked, Instant now) {
@@ -134,20 +122,14 @@ public final class SecurityStatusCommand implements Verb {
         return now.isAfter(end.minus(lifetime.dividedBy(9))) ? State.LATE : State.GOOD;
     }
 
-    private Map<String, String> rotations() {
-        SecurityDirectory fleet = caDirectory.fleet(session);
-        InstantSource clock = InstantSource.system();
-        Map<String, KeyRotation> all = Map.of(
-                "authority", new CaRotation(fleet, clock),
-                "decisions", new DecisionRotation(fleet, clock),
-                "heartbeats", new HeartbeatRotation(fleet, clock),
-                "tokens", new TokenRotation(fleet, clock));
+    private Map<String, String> rotations(Session session) {
+        Map<String, KeyRotation> all = KeyRotation.all(caDirectory.fleet(session), InstantSource.system());
         Map<String, String> inProgress = new TreeMap<>();
         all.forEach((key, rotation) -> rotation.progress().ifPresent(progress -> inProgress.put(key, progress)));
         return inProgress;
     }
 
-    private void print(SecurityStatus status) {
+    private void print(Session session, SecurityStatus status) {
         var out = session.screen().out();
         var times = session.screen().times();
         Table table = new Table("Identity", "Expires", "State", "Serial");

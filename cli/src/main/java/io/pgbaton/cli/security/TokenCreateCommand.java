@@ -1,11 +1,9 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.output.JsonText;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
@@ -36,8 +34,6 @@ import picocli.CommandLine.Parameters;
             "  pgbaton token create --role viewer --ttl 90d prometheus"
         })
 public final class TokenCreateCommand implements Verb {
-
-    private final Session session;
 
     @Parameters(
             arity = "0..1",
@@ -81,12 +77,8 @@ public final class TokenCreateCommand implements Verb {
             @Nullable String serial,
             @Nullable String token) {}
 
-    public TokenCreateCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         Grant grant = grant();
         Duration lifetime = TimeSpan.parse("--ttl", ttl);
         String person = name == null ? session.operator() : name;
@@ -98,13 +90,13 @@ public final class TokenCreateCommand implements Verb {
                         Instant.now().plus(lifetime),
                         null,
                         null)
-                : create(person, grant, lifetime);
+                : create(session, person, grant, lifetime);
         if (options.isJson()) {
-            session.screen().out().println(JsonText.of(created));
+            session.printJson(created);
             return ExitCode.SUCCESS;
         }
         if (created.token() != null) {
-            session.screen().out().println(created.token());
+            session.print(created.token());
         }
         session.progress((options.isDryRun() ? "dry run: " : "") + person + " has the " + created.role()
                 + " role on clusters " + created.clusters() + " until "
@@ -124,16 +116,17 @@ public final class TokenCreateCommand implements Verb {
         }
     }
 
-    private Created create(String person, Grant grant, Duration lifetime) {
+    private Created create(Session session, String person, Grant grant, Duration lifetime) {
         CertificateAuthority authority = caDirectory.authority(session);
         TokenIssuer.IssuedToken issued = new TokenIssuer(authority).issue(person, grant, lifetime);
-        new CaJournal(authority.directory(), authority.clock())
-                .add(
+        caDirectory
+                .operator(session)
+                .record(
                         EventKind.ACCESS_GRANTED,
                         ClusterId.FLEET,
-                        session.operator() + " created a token for " + person + ": "
-                                + grant.role().word() + " of " + grant.clusters() + " until " + issued.until(),
-                        Map.of("principal", session.operator(), "person", person, "token", issued.serial()));
+                        " created a token for " + person + ": " + grant.role().word() + " of " + grant.clusters()
+                                + " until " + issued.until(),
+                        Map.of("person", person, "token", issued.serial()));
         return new Created(
                 person, grant.role().word(), grant.clusters(), issued.until(), issued.serial(), issued.text());
     }

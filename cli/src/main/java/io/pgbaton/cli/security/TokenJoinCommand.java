@@ -1,6 +1,5 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.authority.CaJournal;
 import io.pgbaton.authority.SharedJoinTokens;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.NumberRange;
@@ -34,8 +33,6 @@ import picocli.CommandLine.Option;
         })
 public final class TokenJoinCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--nodes", paramLabel = "N", description = "Number of hosts that can join (default: 10)")
     private int nodes = 10;
 
@@ -55,34 +52,28 @@ public final class TokenJoinCommand implements Verb {
     @Mixin
     private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
-    public TokenJoinCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         SharedJoinTokens tokens =
                 new SharedJoinTokens(caDirectory.fleet(session).authority(), InstantSource.system());
-        CaJournal journal = new CaJournal(tokens.directory(), tokens.clock());
+
         if (revokeAll) {
             String done = "withdrew " + tokens.withdrawAll() + " join tokens";
-            journal.add(
-                    EventKind.CREDENTIALS_REVOKED,
-                    ClusterId.FLEET,
-                    session.operator() + " " + done,
-                    Map.of("principal", session.operator()));
+            caDirectory.operator(session).record(EventKind.CREDENTIALS_REVOKED, ClusterId.FLEET, " " + done, Map.of());
             session.result("done: " + done);
             return ExitCode.SUCCESS;
         }
         Instant until = Instant.now().plus(TimeSpan.parse("--for", lifetime));
         JoinToken token = tokens.create(new SharedJoinTokens.Limits(
                 session.namedCluster().orElse(null), NumberRange.within("--nodes", nodes, 1, 100_000), hosts, until));
-        journal.add(
-                EventKind.ACCESS_GRANTED,
-                session.namedCluster().orElse(ClusterId.FLEET),
-                session.operator() + " created a join token for " + nodes + " nodes, valid until " + until,
-                Map.of("principal", session.operator(), "action", "join"));
-        session.screen().out().println(token.encoded());
+        caDirectory
+                .operator(session)
+                .record(
+                        EventKind.ACCESS_GRANTED,
+                        session.namedCluster().orElse(ClusterId.FLEET),
+                        " created a join token for " + nodes + " nodes, valid until " + until,
+                        Map.of("action", "join"));
+        session.print(token.encoded());
         session.progress("The token is valid for " + nodes + " nodes until "
                 + session.screen().times().second(until) + ".");
         return ExitCode.SUCCESS;

@@ -18,21 +18,15 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  pgbaton token link", "  pgbaton token link --page https://monitor.example.org"})
 public final class TokenLinkCommand implements Verb {
 
-    private final Session session;
-
     @Option(
             names = "--page",
             paramLabel = "URL",
             description = "URL of the web UI, if browsers use a different address than --monitor-url")
     private @Nullable String page;
 
-    public TokenLinkCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
-        session.screen().out().println(session.monitor().loginLink(Optional.ofNullable(page)));
+    public ExitCode call(Session session) {
+        session.print(session.monitor().loginLink(Optional.ofNullable(page)));
         return ExitCode.SUCCESS;
     }
 }

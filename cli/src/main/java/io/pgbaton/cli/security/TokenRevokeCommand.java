@@ -1,7 +1,6 @@
 package io.pgbaton.cli.security;
 
 import io.pgbaton.authority.CertificateAuthority;
-import io.pgbaton.authority.Revocation;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
@@ -29,8 +28,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class TokenRevokeCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(paramLabel = "NAME|SERIAL", description = "User name or serial number, as shown by `security status`")
     private String target = "";
 
@@ -40,12 +37,8 @@ public final class TokenRevokeCommand implements Verb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
-    public TokenRevokeCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         CertificateAuthority authority = caDirectory.authority(session);
         List<TokenIssuer.Holder> matching = new TokenIssuer(authority)
                 .holders().stream()
@@ -63,8 +56,9 @@ public final class TokenRevokeCommand implements Verb {
         ChangeReport changes = new ChangeReport(session, options);
         changes.apply(
                 "revoke " + matching.size() + " of " + person + "'s tokens",
-                () -> new Revocation(authority, caDirectory.fleet(session), session.operator())
-                        .run(serials, ClusterId.FLEET, "tokens of " + person, Map.of("person", person)));
+                () -> caDirectory
+                        .operator(session)
+                        .revoke(() -> serials, ClusterId.FLEET, "tokens of " + person, Map.of("person", person)));
         return changes.finish();
     }
 }

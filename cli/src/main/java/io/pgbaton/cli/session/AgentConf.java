@@ -133,6 +133,11 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         }
     }
 
+    /// Formats a value for a line of agent.conf.
+    public static String quoted(String value) {
+        return "'" + value.replace("'", "''") + "'";
+    }
+
     /// Returns the value, or empty if the setting is missing or blank.
     public Optional<String> setting(String name) {
         return Optional.ofNullable(settings.get(name)).filter(value -> !value.isEmpty());

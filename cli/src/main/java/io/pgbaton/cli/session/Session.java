@@ -8,6 +8,8 @@ import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.cli.client.ServiceAddresses;
 import io.pgbaton.cli.client.ServiceLogin;
 import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.output.JsonText;
+import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -200,6 +202,27 @@ public final class Session {
         return options.terse;
     }
 
+    /// Prints a line to stdout, even with `--quiet`.
+    public void print(String line) {
+        screen().out().println(line);
+    }
+
+    public void print(Table table) {
+        table.print(screen().out(), screen().terminal());
+    }
+
+    public void printJson(Object value) {
+        print(JsonText.of(value));
+    }
+
+    /// Lists issues as repmgr does, unless `--terse` is set.
+    public void printIssues(List<String> issues) {
+        if (!issues.isEmpty() && !isTerse()) {
+            print("\nWARNING: following issues were detected");
+            issues.forEach(issue -> print("  - " + issue));
+        }
+    }
+
     /// Prints a line to stdout and flushes it immediately, unless `--quiet` is set.
     public void result(String line) {
         if (!options.isQuiet()) {
@@ -231,11 +254,7 @@ public final class Session {
     }
 
     public static ClusterId parseCluster(String name) {
-        try {
-            return new ClusterId(name);
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
-        }
+        return CommandFailed.validated(() -> new ClusterId(name));
     }
 
     private ServiceAddresses addresses(String service, @Nullable String option, String defaultUrl) {

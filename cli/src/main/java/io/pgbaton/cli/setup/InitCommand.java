@@ -36,8 +36,6 @@ import picocli.CommandLine.Option;
         })
 public final class InitCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--fleet", paramLabel = "NAME", description = "Name of the fleet (default: main)")
     private String fleet = "main";
 
@@ -69,25 +67,21 @@ public final class InitCommand implements Verb {
     @Option(names = "--dry-run", description = "Show the plan, without changing anything")
     private boolean dryRun;
 
-    public InitCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public boolean usesHost() {
         return true;
     }
 
     @Override
-    public ExitCode call() {
-        ControlSettings settings = settings();
+    public ExitCode call(Session session) {
+        ControlSettings settings = settings(session);
         Map<String, String> kafkaLogin = kafkaLogin();
         LocalInstallation.requireRootAndSystemd();
-        SetupPlan.exclusively(() -> setUp(settings, kafkaLogin));
+        SetupPlan.exclusively(() -> setUp(session, settings, kafkaLogin));
         return ExitCode.SUCCESS;
     }
 
-    private void setUp(ControlSettings settings, Map<String, String> kafkaLogin) {
+    private void setUp(Session session, ControlSettings settings, Map<String, String> kafkaLogin) {
         LocalInstallation installation = LocalInstallation.of(session.environment());
         if (!Files.isDirectory(installation.home().resolve("lib/failover"))) {
             throw CommandFailed.badConfig("the services are not installed: install the package pgbaton-server");
@@ -125,15 +119,11 @@ public final class InitCommand implements Verb {
         }
     }
 
-    private ControlSettings settings() {
+    private ControlSettings settings(Session session) {
         String host = session.host()
                 .orElseThrow(() -> CommandFailed.badConfig(
                         "--host is required: specify the name at which other hosts reach this one"));
-        try {
-            var _ = new Identity.Service(fleet, Identity.Kind.FAILOVER, host);
-        } catch (IllegalArgumentException e) {
-            throw CommandFailed.badConfig(String.valueOf(e.getMessage()));
-        }
+        CommandFailed.validated(() -> new Identity.Service(fleet, Identity.Kind.FAILOVER, host));
         ServiceAddresses.parse("failover", "--host", "https://" + host);
         if (kafka != null
                 && !Stream.of(kafka.split(",", -1)).allMatch(broker -> broker.matches("[\\w.:\\[\\]-]+:\\d{1,5}"))) {

@@ -40,8 +40,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class JoinCommand implements Verb {
 
-    private final Session session;
-
     @Parameters(
             paramLabel = "TOKEN",
             description = "Token from `pgbaton init` or `pgbaton token join`, or @FILE to read it from a file")
@@ -72,17 +70,13 @@ public final class JoinCommand implements Verb {
             description = "Check the token and the server and show the plan, without changing anything")
     private boolean dryRun;
 
-    public JoinCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public boolean usesHost() {
         return true;
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId cluster = session.namedCluster()
                 .orElseThrow(() -> CommandFailed.badConfig("--cluster is required: specify a name such as orders"));
         if (!location.matches("[\\w.-]{1,63}")) {
@@ -90,13 +84,13 @@ public final class JoinCommand implements Verb {
         }
         JoinToken join = JoinToken.parse(ByteOrderMark.without(token));
         LocalInstallation.requireRootAndSystemd();
-        SetupPlan.exclusively(() -> setUp(join, cluster));
+        SetupPlan.exclusively(() -> setUp(session, join, cluster));
         return ExitCode.SUCCESS;
     }
 
-    private void setUp(JoinToken join, ClusterId cluster) {
+    private void setUp(Session session, JoinToken join, ClusterId cluster) {
         JsonFile<JoiningNode> stored = new JsonFile<>(SetupPlan.DIRECTORY.resolve("join.json"), JoiningNode.class);
-        JoiningNode node = stored.read().orElseGet(() -> describeHost(join, cluster));
+        JoiningNode node = stored.read().orElseGet(() -> describeHost(session, join, cluster));
         if (!node.cluster().equals(cluster)
                 || session.host()
                         .filter(host -> !host.equals(node.applicant().host()))
@@ -134,7 +128,7 @@ public final class JoinCommand implements Verb {
         }
     }
 
-    private JoiningNode describeHost(JoinToken join, ClusterId cluster) {
+    private JoiningNode describeHost(Session session, JoinToken join, ClusterId cluster) {
         if (Files.exists(JoiningNode.AGENT_CONF)) {
             throw CommandFailed.badConfig(JoiningNode.AGENT_CONF
                     + " belongs to an existing installation, which this command does not change");

@@ -1,6 +1,7 @@
 package io.pgbaton.cli.setup;
 
 import io.pgbaton.cli.host.HostFiles;
+import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.credentials.CredentialsDirectory;
@@ -51,7 +52,7 @@ record JoiningNode(AdmissionRequest.Applicant applicant, ServerLayout server, St
         settings.put("advertised_url", "https://" + (ipv6 ? "[" + host + "]" : host) + ":" + HTTP_PORT);
         new TreeMap<>(fleetSettings).forEach(settings::putIfAbsent);
         return settings.entrySet().stream()
-                .map(setting -> setting.getKey() + " = '" + setting.getValue().replace("'", "''") + "'\n")
+                .map(setting -> setting.getKey() + " = " + AgentConf.quoted(setting.getValue()) + "\n")
                 .collect(Collectors.joining());
     }
 }

@@ -2,7 +2,6 @@ package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.CopyOptions;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.request.RequestRunner;
@@ -36,8 +35,6 @@ import picocli.CommandLine.Option;
         })
 public final class StandbyCloneCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--node-id", paramLabel = "N", description = "Node ID (default: node_id in agent.conf)")
     private @Nullable Integer nodeId;
 
@@ -53,17 +50,13 @@ public final class StandbyCloneCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public StandbyCloneCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.BAD_BASEBACKUP);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId cluster = session.requiredCluster();
         NodeId node = session.nodeOrLocal(nodeId);
         CloneOptions cloneOptions = copy.resolve();
@@ -75,7 +68,7 @@ public final class StandbyCloneCommand implements Verb {
                         upstream == null ? null : Session.parseNode("--upstream-node-id", upstream),
                         cloneOptions.areNone() ? null : cloneOptions),
                 Duration.ofHours(1));
-        return new NodeRequest(request, ExitCode.BAD_BASEBACKUP, "node " + node + " is a standby of " + cluster)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.BAD_BASEBACKUP, "node " + node + " is a standby of " + cluster);
     }
 }

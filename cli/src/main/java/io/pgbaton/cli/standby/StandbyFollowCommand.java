@@ -1,7 +1,6 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -33,8 +32,6 @@ import picocli.CommandLine.Option;
         })
 public final class StandbyFollowCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeSelector node = new NodeSelector();
 
@@ -47,17 +44,13 @@ public final class StandbyFollowCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public StandbyFollowCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.FOLLOW_FAIL);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         ClusterId cluster = session.requiredCluster();
         NodeId standby = node.resolve(session);
         NodeId upstreamId = upstream == null ? null : Session.parseNode("--upstream-node-id", upstream);
@@ -67,7 +60,7 @@ public final class StandbyFollowCommand implements Verb {
                 cluster,
                 new Request.FollowUpstream(standby, upstreamId),
                 Duration.ofSeconds(60));
-        return new NodeRequest(request, ExitCode.FOLLOW_FAIL, "node " + standby + " streams from " + upstreamText)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(request, ExitCode.FOLLOW_FAIL, "node " + standby + " streams from " + upstreamText);
     }
 }

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.standby;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -32,8 +31,6 @@ import picocli.CommandLine.Option;
         })
 public final class StandbyPromoteCommand implements Verb {
 
-    private final Session session;
-
     @Mixin
     private NodeSelector node = new NodeSelector();
 
@@ -52,17 +49,13 @@ public final class StandbyPromoteCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public StandbyPromoteCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.PROMOTION_FAIL);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (force) {
             session.progress("--force is ignored: a standby is never promoted while the primary is healthy");
         }
@@ -76,8 +69,11 @@ public final class StandbyPromoteCommand implements Verb {
                 cluster,
                 new Request.PromoteStandby(standby),
                 Duration.ofSeconds(90));
-        return new NodeRequest(request, ExitCode.PROMOTION_FAIL, "node " + standby + " is primary of " + cluster)
-                .refusedWith(ExitCode.PROMOTION_FAIL)
-                .run(new RequestRunner(session, session.failover(), options));
+        return new RequestRunner(session, options)
+                .run(
+                        request,
+                        ExitCode.PROMOTION_FAIL,
+                        ExitCode.PROMOTION_FAIL,
+                        "node " + standby + " is primary of " + cluster);
     }
 }

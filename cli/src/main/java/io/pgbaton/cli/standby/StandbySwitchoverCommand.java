@@ -3,7 +3,6 @@ package io.pgbaton.cli.standby;
 import io.pgbaton.cli.client.FailoverClient;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.NodeRequest;
 import io.pgbaton.cli.request.NodeSelector;
 import io.pgbaton.cli.request.OperatorRequest;
 import io.pgbaton.cli.request.RequestOptions;
@@ -44,8 +43,6 @@ import picocli.CommandLine.Option;
         })
 public final class StandbySwitchoverCommand implements Verb {
 
-    private final Session session;
-
     @Option(names = "--to", paramLabel = "NODE", description = "ID or name of the standby to promote")
     private @Nullable String to;
 
@@ -80,17 +77,13 @@ public final class StandbySwitchoverCommand implements Verb {
     @Mixin
     private RequestOptions options = new RequestOptions();
 
-    public StandbySwitchoverCommand(Session session) {
-        this.session = session;
-    }
-
     @Override
     public List<ExitCode> exitCodes() {
         return List.of(ExitCode.SWITCHOVER_FAIL, ExitCode.SWITCHOVER_INCOMPLETE);
     }
 
     @Override
-    public ExitCode call() {
+    public ExitCode call(Session session) {
         if (asAlways.length > 0 || forceRewind != null) {
             session.progress(
                     "repmgr's follow, rewind and pause options are ignored: standbys always follow the new primary, the old primary is rewound if necessary, and no pause is needed");
@@ -102,19 +95,20 @@ public final class StandbySwitchoverCommand implements Verb {
                 throw CommandFailed.badConfig("--cancel cannot be used with --to, --at or --force");
             }
             return submitScheduleChange(
+                    session,
                     failover,
                     cluster,
                     new Request.CancelSwitchover(),
                     "the scheduled switchover of " + cluster + " was canceled");
         }
         ClusterView before = failover.view(cluster);
-        NodeId target = target(before);
+        NodeId target = target(session, before);
         if (at != null) {
             Instant moment = PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault());
             String message = "switchover of " + cluster + " scheduled for "
                     + session.screen().times().second(moment);
             return submitScheduleChange(
-                    failover, cluster, new Request.Switchover(target, force ? true : null, moment), message);
+                    session, failover, cluster, new Request.Switchover(target, force ? true : null, moment), message);
         }
         session.progress("switchover of " + cluster + " from "
                 + before.primary().map(before::nameOf).orElse("no primary") + " to "
@@ -129,13 +123,13 @@ public final class StandbySwitchoverCommand implements Verb {
     }
 
     private ExitCode submitScheduleChange(
-            FailoverClient failover, ClusterId cluster, Request.Wish action, String done) {
-        return new NodeRequest(
+            Session session, FailoverClient failover, ClusterId cluster, Request.Wish action, String done) {
+        return new RequestRunner(session, failover, options)
+                .run(
                         new OperatorRequest("switchover", cluster, action, Duration.ofSeconds(20)),
                         ExitCode.SWITCHOVER_FAIL,
-                        done)
-                .refusedWith(ExitCode.SWITCHOVER_FAIL)
-                .run(new RequestRunner(session, failover, options));
+                        ExitCode.SWITCHOVER_FAIL,
+                        done);
     }
 
     private static ExitCode reportDryRun(RequestRunner runner, RequestRunner.Result result) {
@@ -159,7 +153,7 @@ public final class StandbySwitchoverCommand implements Verb {
         return outcome.code();
     }
 
-    private @Nullable NodeId target(ClusterView view) {
+    private @Nullable NodeId target(Session session, ClusterView view) {
         return to == null ? session.localNode().orElse(null) : NodeSelector.find(to, view);
     }
 }
