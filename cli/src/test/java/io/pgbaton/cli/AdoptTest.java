@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.output.Terminal;
 import io.pgbaton.contracts.adopt.Finding;
-import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
@@ -15,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,10 +42,7 @@ class AdoptTest {
     void install() throws IOException {
         agent = StubAgentInstallation.installed(directory);
         conf = agent.agentConf();
-    }
-
-    private void stubSurvey(Survey.Daemon daemon, Finding... findings) throws IOException {
-        agent.stubSurvey(daemon, findings);
+        agent.stubSurvey(StubAgentInstallation.RUNNING, FINE);
     }
 
     private Run adopt(String... options) {
@@ -55,14 +50,11 @@ class AdoptTest {
     }
 
     private Run prepare(String... options) {
-        List<String> arguments = new ArrayList<>(List.of("--cluster", "orders", "--bus", "kafka:9092", "--insecure"));
-        arguments.addAll(List.of(options));
-        return adopt(arguments.toArray(String[]::new));
+        return adopt(Run.words("--cluster orders --bus kafka:9092 --insecure", options));
     }
 
     @Test
     void writesAgentConfAndPrintsNextSteps() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = prepare();
 
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.SUCCESS);
@@ -78,7 +70,6 @@ class AdoptTest {
 
     @Test
     void requiresCredentialsOrInsecureForReachableAgent() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = adopt("--cluster", "orders", "--bus", "kafka:9092");
 
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
@@ -92,7 +83,6 @@ class AdoptTest {
 
     @Test
     void includesKafkaCredentialsFromSeparateFile() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--bus-conf", "/etc/pgbaton/kafka.conf");
         assertThat(Files.readString(conf)).contains("include='/etc/pgbaton/kafka.conf'\n");
         assertThat(prepare().out()).contains("is up to date");
@@ -100,7 +90,7 @@ class AdoptTest {
 
     @Test
     void reportsBlockersWithFixAndWritesNothing() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, MUST, FINE);
+        agent.stubSurvey(StubAgentInstallation.RUNNING, MUST, FINE);
         Run run = prepare("--terse");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
@@ -113,18 +103,16 @@ class AdoptTest {
 
     @Test
     void dryRunNeedsNoClusterOrKafkaAndWritesNothing() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
 
         assertThat(adopt("--dry-run").code()).isEqualTo(ExitCode.SUCCESS);
         assertThat(adopt("--dry-run").out()).contains("cluster='NAME'", "dry run: nothing was changed");
-        stubSurvey(StubAgentInstallation.RUNNING, MUST);
+        agent.stubSurvey(StubAgentInstallation.RUNNING, MUST);
         assertThat(adopt("--dry-run").code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(conf).doesNotExist();
     }
 
     @Test
     void writesSecretWithoutPrintingIt() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Path secret = Files.writeString(directory.resolve("secret"), "0123456789abcdef0123\n");
         Run run = prepare("--secret-file", secret.toString());
 
@@ -135,7 +123,6 @@ class AdoptTest {
 
     @Test
     void isIdempotentAndOverwritesOnlyWithForce() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare();
 
         assertThat(adopt().out()).contains("is up to date");
@@ -147,7 +134,6 @@ class AdoptTest {
 
     @Test
     void leavesNoFileIfAgentRejectsIt() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Files.writeString(directory.resolve("home/bin/refusal"), "pgbaton-agent: bus: host:port\n");
         Run run = prepare();
 
@@ -159,7 +145,6 @@ class AdoptTest {
 
     @Test
     void undoRemovesOnlyFilesThatAdoptCreated() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--http-listen", "127.0.0.1:1");
 
         assertThat(adopt("--undo", "--dry-run").out()).contains("would be removed");
@@ -174,7 +159,6 @@ class AdoptTest {
 
     @Test
     void undoRemovesStandbySignalFromPrimary() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         prepare("--http-listen", "127.0.0.1:1");
         Path signal = Files.createFile(directory.resolve("standby.signal"));
 
@@ -184,7 +168,6 @@ class AdoptTest {
 
     @Test
     void finishIsRefusedWhileRepmgrdRuns() throws IOException {
-        stubSurvey(StubAgentInstallation.RUNNING, FINE);
         Run run = adopt("--finish", "--cluster", "orders");
 
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
@@ -193,7 +176,7 @@ class AdoptTest {
 
     @Test
     void finishListsNodesThatHaveNotJoined() throws IOException {
-        stubSurvey(StubAgentInstallation.STOPPED, FINE);
+        agent.stubSurvey(StubAgentInstallation.STOPPED, FINE);
         ClusterView.Reign reign = new ClusterView.Reign(new Term(1), new NodeId(1), null, null);
         ClusterView view = new ClusterView(ClusterFixtures.ORDERS, 3, reign, new Phase.Steady(), List.of());
         try (StubService failover = new StubService().returning("/api/v1/clusters/orders/view", view)) {

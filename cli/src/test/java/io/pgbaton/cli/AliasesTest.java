@@ -3,9 +3,8 @@ package io.pgbaton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.request.RequestStatus.State;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,14 +12,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests that repmgr's command aliases behave like the commands they stand for.
 class AliasesTest {
 
+    @AutoClose
     private final StubService failover = new StubService();
-    private final StubService monitor = new StubService();
 
-    @AfterEach
-    void stop() {
-        failover.close();
-        monitor.close();
-    }
+    @AutoClose
+    private final StubService monitor = new StubService();
 
     @ParameterizedTest
     @CsvSource({
@@ -65,9 +61,7 @@ class AliasesTest {
     }
 
     private Run run(String command) {
-        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
-        arguments.addAll(
-                List.of("--cluster", "orders", "--monitor-url", monitor.url(), "--failover-url", failover.url()));
-        return Run.of(arguments.toArray(String[]::new));
+        return Run.line(
+                command + " --cluster orders --monitor-url " + monitor.url() + " --failover-url " + failover.url());
     }
 }

@@ -48,21 +48,18 @@ class AuditCommandsTest {
     private static Run verify(List<List<AuditEntry>> responses, String... more) {
         try (StubService monitor = new StubService()) {
             responses.forEach(response -> monitor.returning(PATH, response));
-            String[] arguments = new String[4 + more.length];
-            System.arraycopy(new String[] {"audit", "verify", "--monitor-url", monitor.url()}, 0, arguments, 0, 4);
-            System.arraycopy(more, 0, arguments, 4, more.length);
-            return Run.of(arguments);
+            return Run.line("audit verify --monitor-url " + monitor.url(), more);
         }
     }
 
     @Test
     void showListsEntries() {
         try (StubService monitor = new StubService().returning(PATH, List.of(second, first))) {
-            Run result = Run.of("audit", "show", "--monitor-url", monitor.url());
+            Run result = Run.line("audit show --monitor-url", monitor.url());
             assertThat(result.out())
                     .contains("| alice | 10.0.0.7 | orders  | access_granted | alice requested pause")
                     .contains("switchover");
-            assertThat(Run.of("audit", "show", "--json", "--monitor-url", monitor.url())
+            assertThat(Run.line("audit show --json --monitor-url", monitor.url())
                             .code())
                     .isEqualTo(ExitCode.SUCCESS);
             assertThat(monitor.requests()).first().isEqualTo("GET /api/v1/audit?limit=20");

@@ -12,7 +12,7 @@ import io.pgbaton.contracts.request.RequestStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,12 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the commands that control automatic failover.
 class AutomationTest {
 
+    @AutoClose
     private final StubService failover = new StubService();
-
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
 
     @ParameterizedTest
     @CsvSource({
@@ -129,7 +125,7 @@ class AutomationTest {
                         List.of(),
                         policy));
 
-        Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
+        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
 
         assertThat(run.out())
                 .contains("paused by alice until 2026-11-23 14:00:00+01:00")
@@ -137,7 +133,7 @@ class AutomationTest {
                 .contains("2026-11-23 12:00:00+01:00, acknowledged")
                 .contains("1 of node 2");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url(), "--json")
+        assertThat(Run.line("service status --cluster orders --failover-url", failover.url(), "--json")
                         .out())
                 .contains("\"acknowledged\" : true");
     }
@@ -147,7 +143,7 @@ class AutomationTest {
         failover.returning("/api/v1/clusters/orders/view", ClusterView.empty(ClusterFixtures.ORDERS))
                 .returning("/api/v1/ownership", Map.of("warnings", List.of("Unsafe Kafka topic pgbaton.views")));
 
-        Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
+        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
 
         assertThat(run.err()).isEqualTo("warning: Unsafe Kafka topic pgbaton.views\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -157,7 +153,7 @@ class AutomationTest {
     void statusOfAnUnknownClusterStillReportsKafkaProblems() {
         failover.returning("/api/v1/ownership", Map.of("problems", List.of("1 cluster has no view")));
 
-        Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
+        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
 
         assertThat(run.err()).startsWith("1 cluster has no view\n");
         assertThat(run.code()).isNotEqualTo(ExitCode.SUCCESS);
@@ -170,7 +166,7 @@ class AutomationTest {
                         "/api/v1/ownership",
                         Map.of("deciding", List.of(), "problems", List.of("topic pgbaton.heartbeats is missing")));
 
-        Run run = Run.of("service", "status", "--cluster", "orders", "--failover-url", failover.url());
+        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
 
         assertThat(run.err()).isEqualTo("topic pgbaton.heartbeats is missing\n");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);

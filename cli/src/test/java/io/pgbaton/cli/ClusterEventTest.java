@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +20,7 @@ class ClusterEventTest {
             ClusterFixtures.event("failover_promote", new NodeId(2), true, "orders-2 took over, 0 bytes behind"),
             ClusterFixtures.event("failover_refused", null, false, "no standby has promised"));
 
+    @AutoClose
     private final StubService monitor = new StubService();
 
     @BeforeEach
@@ -28,16 +29,8 @@ class ClusterEventTest {
                 .returning("/api/v1/events", EVENTS);
     }
 
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
-
     private Run events(String... arguments) {
-        String[] all = new String[arguments.length + 5];
-        System.arraycopy(new String[] {"cluster", "event", "orders", "--monitor-url", monitor.url()}, 0, all, 0, 5);
-        System.arraycopy(arguments, 0, all, 5, arguments.length);
-        return Run.of(all);
+        return Run.line("cluster event orders --monitor-url " + monitor.url(), arguments);
     }
 
     @Test
@@ -108,7 +101,7 @@ class ClusterEventTest {
     void nodeNameRestrictsQueryToItsCluster() {
         monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders()));
 
-        Run.of("cluster", "event", "--monitor-url", monitor.url(), "--node-name", "orders-2");
+        Run.line("cluster event --monitor-url", monitor.url(), "--node-name", "orders-2");
 
         assertThat(monitor.requests()).contains("GET /api/v1/events?cluster=orders&node=2&limit=20");
     }

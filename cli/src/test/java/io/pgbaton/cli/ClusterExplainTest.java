@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ClusterExplainTest {
@@ -22,17 +20,11 @@ class ClusterExplainTest {
             new Explanation.Weighed(new NodeId(2), "orders-2", Lsn.parse("0/5000060"), true, "it has the most WAL"),
             new Explanation.Weighed(new NodeId(3), "orders-3", null, false, "it did not respond"));
 
+    @AutoClose
     private final StubService failover = new StubService();
 
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
-
     private Run run(String... command) {
-        List<String> all = new java.util.ArrayList<>(List.of(command));
-        all.addAll(List.of("--cluster", "orders", "--failover-url", failover.url()));
-        return Run.of(all.toArray(String[]::new));
+        return Run.line("--cluster orders --failover-url " + failover.url(), command);
     }
 
     private static Explanation explanation(String summary, int secondsLater) {
@@ -101,14 +93,7 @@ class ClusterExplainTest {
 
     @Test
     void whatIfDefaultsToPrimary() {
-        failover.returning(
-                "/api/v1/clusters/orders/view",
-                new ClusterView(
-                        ClusterFixtures.ORDERS,
-                        41,
-                        new ClusterView.Reign(new Term(7), new NodeId(1), null, null),
-                        new Phase.Steady(),
-                        List.of()));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         failover.returning("/api/v1/clusters/orders/what-if", whatIf(List.of()));
 
         Run run = run("cluster", "what-if");
@@ -122,24 +107,17 @@ class ClusterExplainTest {
 
         assertThat(run("cluster", "what-if", "--json").out()).contains("\"failsOver\" : true");
         assertThat(run("cluster", "what-if", "orders-9").err()).contains("has no node \"orders-9\"");
-        assertThat(Run.of("cluster", "what-if", "orders", "--failover-url", failover.url())
+        assertThat(Run.line("cluster what-if orders --failover-url", failover.url())
                         .out())
                 .startsWith("orders-2 would take over\n");
-        assertThat(Run.of("cluster", "what-if", "orders", "orders-9", "--failover-url", failover.url())
+        assertThat(Run.line("cluster what-if orders orders-9 --failover-url", failover.url())
                         .err())
                 .contains("cluster orders has no node \"orders-9\"");
     }
 
     @Test
     void whatIfReportsBlockersAsIssues() {
-        failover.returning(
-                "/api/v1/clusters/orders/view",
-                new ClusterView(
-                        ClusterFixtures.ORDERS,
-                        41,
-                        new ClusterView.Reign(new Term(7), new NodeId(1), null, null),
-                        new Phase.Steady(),
-                        List.of()));
+        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         failover.returning("/api/v1/clusters/orders/what-if", whatIf(List.of("automatic failover is paused")));
 
         Run run = run("cluster", "what-if");

@@ -8,28 +8,21 @@ import io.pgbaton.contracts.fleet.HistorySample;
 import io.pgbaton.contracts.id.NodeId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
-    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
+    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
     private Run history(List<HistorySample> samples, String... options) {
         monitor.returning("/api/v1/history", samples)
                 .returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders());
-        List<String> arguments =
-                new ArrayList<>(List.of("cluster", "history", "orders", "--monitor-url", monitor.url()));
-        arguments.addAll(List.of(options));
-        return Run.of(arguments.toArray(String[]::new));
+        return Run.line("cluster history orders --monitor-url " + monitor.url(), options);
     }
 
     private HistorySample sample(int secondsAgo, int standby, long received, long replayed) {
@@ -63,8 +56,8 @@ class ClusterHistoryTest {
                 .failing("/api/v1/clusters/orders", 404, "it was removed from the fleet")
                 .returning("/api/v1/events", List.of(ClusterFixtures.event("cluster_removed", null, true, "removed")));
 
-        Run history = Run.of("cluster", "history", "orders", "--monitor-url", monitor.url());
-        Run events = Run.of("cluster", "event", "orders", "--monitor-url", monitor.url());
+        Run history = Run.line("cluster history orders --monitor-url", monitor.url());
+        Run events = Run.line("cluster event orders --monitor-url", monitor.url());
 
         assertThat(history.out().lines().toList().get(2)).contains("node 2", "4096 bytes");
         assertThat(events.out()).contains("cluster_removed");
@@ -92,7 +85,7 @@ class ClusterHistoryTest {
         Instant from = Instant.parse(
                 monitor.requests().getFirst().replaceFirst(".*&from=", "").replaceFirst("&.*", ""));
         assertThat(monitor.requests().getFirst()).contains("&node=2&");
-        assertThat(from).isBetween(now.minusSeconds(7_201), now.minusSeconds(7_100));
+        assertThat(from).isBetween(now.minusSeconds(7_200), Instant.now().minusSeconds(7_200));
     }
 
     @Test

@@ -11,11 +11,9 @@ import io.pgbaton.contracts.fleet.Reach;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,22 +24,19 @@ class ClusterMatrixTest {
     private static final String UNREACHABLE = "http://127.0.0.1:1";
     private static final String REACH = "/api/v1/reach";
 
+    @AutoClose
     private final StubService failover = new StubService();
+
+    @AutoClose
     private final StubService first = new StubService();
+
+    @AutoClose
     private final StubService second = new StubService();
 
-    @AfterEach
-    void stop() {
-        failover.close();
-        first.close();
-        second.close();
-    }
-
     private Run run(String verb, String... options) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "cluster", verb, "orders", "--failover-url", failover.url(), "--monitor-url", "http://127.0.0.1:1"));
-        arguments.addAll(Arrays.asList(options));
-        return Run.of(arguments.toArray(String[]::new));
+        return Run.line(
+                "cluster " + verb + " orders --failover-url " + failover.url() + " --monitor-url " + UNREACHABLE,
+                options);
     }
 
     /// Stubs a view with nodes 1, 2, ... whose agents have these URLs.
@@ -197,15 +192,8 @@ class ClusterMatrixTest {
                             orders.cluster(), orders.health(), orders.standing(), orders.primary(), List.of(one)));
             first.returning(REACH, reach(1, reachable(1)));
 
-            Run run = Run.of(
-                    "cluster",
-                    "matrix",
-                    "orders",
-                    "--csv",
-                    "--failover-url",
-                    UNREACHABLE,
-                    "--monitor-url",
-                    monitor.url());
+            Run run =
+                    Run.line("cluster matrix orders --csv --failover-url", UNREACHABLE, "--monitor-url", monitor.url());
 
             assertThat(run.out()).isEqualTo("1,1,0\n");
             assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);

@@ -11,24 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterShowTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
 
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
-
     private Run show(String... arguments) {
-        String[] all = new String[arguments.length + 4];
-        System.arraycopy(new String[] {"cluster", "show", "--monitor-url", monitor.url()}, 0, all, 0, 4);
-        System.arraycopy(arguments, 0, all, 4, arguments.length);
-        return Run.of(all);
+        return Run.line("cluster show --monitor-url " + monitor.url(), arguments);
     }
 
     @Test

@@ -12,24 +12,17 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ClusterTopologyTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
-
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
 
     private Run topology(ClusterStatus status, String... options) {
         monitor.returning("/api/v1/clusters/orders", status);
-        List<String> arguments =
-                new ArrayList<>(List.of("cluster", "topology", "orders", "--monitor-url", monitor.url()));
-        arguments.addAll(List.of(options));
-        return Run.of(arguments.toArray(String[]::new));
+        return Run.line("cluster topology orders --monitor-url " + monitor.url(), options);
     }
 
     private static NodeStatus streaming(int node, int from) {

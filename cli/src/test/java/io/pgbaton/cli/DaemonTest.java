@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,15 +17,11 @@ class DaemonTest {
 
     private static final String UNUSED_ADDRESS = "127.0.0.1:1";
 
+    @AutoClose
     private final StubService agent = new StubService();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        agent.close();
-    }
 
     private Run daemon(String listen, String start, String stop, String... arguments) throws IOException {
         Path conf = Files.writeString(

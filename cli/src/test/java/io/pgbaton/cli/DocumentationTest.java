@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi;
 
 /// Checks that the CLI reference covers every command, option and exit code.
 class DocumentationTest {
@@ -39,23 +42,27 @@ class DocumentationTest {
                         .toList());
     }
 
-    static Stream<String> everyCommand() {
+    static Stream<Named<CommandLine>> everyCommand() {
         return ManPages.commandTree().getSubcommands().values().stream()
                 .flatMap(object -> object.getSubcommands().isEmpty()
                         ? Stream.of(object)
                         : object.getSubcommands().values().stream())
                 .filter(verb -> !verb.getCommandSpec().usageMessage().hidden())
-                .map(verb -> verb.getCommandSpec().qualifiedName().substring("pgbaton ".length()))
-                .distinct();
+                .distinct()
+                .map(verb -> Named.of(nameOf(verb), verb));
+    }
+
+    private static String nameOf(CommandLine verb) {
+        return verb.getCommandSpec().qualifiedName().substring("pgbaton ".length());
     }
 
     @ParameterizedTest
     @MethodSource("everyCommand")
-    void documentsEveryOptionOfEveryCommand(String command) {
-        String help = Run.of((command + " --help").split(" ")).out();
+    void documentsEveryOptionOfEveryCommand(CommandLine command) {
+        String help = command.getUsageMessage(Ansi.OFF);
 
         assertThat(Stream.concat(
-                                Stream.of(command),
+                                Stream.of(nameOf(command)),
                                 OPTION.matcher(help).results().map(MatchResult::group))
                         .distinct()
                         .filter(word -> !page.contains(word)))

@@ -3,19 +3,14 @@ package io.pgbaton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.outcome.ExitCode;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class FleetShowTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
-
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
 
     private Run show(String... options) {
         monitor.returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders(), ClusterFixtures.billing()));
@@ -23,9 +18,7 @@ class FleetShowTest {
     }
 
     private Run run(String... options) {
-        List<String> arguments = new ArrayList<>(List.of("fleet", "show", "--monitor-url", monitor.url()));
-        arguments.addAll(List.of(options));
-        return Run.of(arguments.toArray(String[]::new));
+        return Run.line("fleet show --monitor-url " + monitor.url(), options);
     }
 
     @Test
@@ -60,14 +53,6 @@ class FleetShowTest {
 
         assertThat(run.out()).endsWith("0 clusters, 0 healthy, 0 unhealthy\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-    }
-
-    @Test
-    void rejectsZeroLimit() {
-        Run run = show("--limit", "0");
-
-        assertThat(run.err()).contains("--limit 0 is out of range: must be at least 1");
-        assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);
     }
 
     @Test

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine;
 
 /// Checks that the schemas in `docs/json` match the code. `-Dpgbaton.docs.write=true` regenerates them. [Run]
 /// validates the output of every command that a test runs against these schemas.
@@ -75,15 +74,10 @@ class JsonSchemasTest {
     }
 
     static Stream<String> commandsWithJson() {
-        return ManPages.commandTree().getSubcommands().values().stream()
-                .flatMap(object -> object.getSubcommands().isEmpty()
-                        ? Stream.of(object)
-                        : object.getSubcommands().values().stream())
-                .map(CommandLine::getCommandSpec)
-                .filter(command -> !command.usageMessage().hidden())
-                .filter(command -> command.optionsMap().containsKey("--json"))
-                .map(command -> command.qualifiedName().substring("pgbaton ".length()))
-                .distinct();
+        return DocumentationTest.everyCommand()
+                .filter(command ->
+                        command.getPayload().getCommandSpec().optionsMap().containsKey("--json"))
+                .map(command -> command.getName());
     }
 
     @ParameterizedTest

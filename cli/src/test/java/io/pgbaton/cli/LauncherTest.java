@@ -1,7 +1,6 @@
 package io.pgbaton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.json.JsonCodec;
@@ -262,29 +261,14 @@ class LauncherTest {
     }
 
     @Test
-    void builtCliRunsThroughSymbolicLink() throws Exception {
-        List<Path> built = built();
-        assumeTrue(!built.isEmpty(), "the distribution is not built");
-        Path link = Files.createSymbolicLink(directory.resolve("linked"), built.getFirst());
+    void findsInstallationThroughSymbolicLink() throws Exception {
+        Path link = Files.createSymbolicLink(directory.resolve("linked"), home.resolve("bin/pgbaton"));
 
-        Result result = start(Map.of("JAVA_HOME", System.getProperty("java.home")), link, "--version");
+        Result result = start(Map.of("JAVA_HOME", java("25")), link, "--version");
 
-        assertThat(result.out()).startsWith("pgbaton ").hasLineCount(1);
+        assertThat(result.out().lines()).contains(home + "/lib/cli/a.jar:" + home + "/lib/cli/b.jar");
         assertThat(result.err()).isEmpty();
         assertThat(result.code()).isZero();
-    }
-
-    private static List<Path> built() throws IOException {
-        Path target = SOURCES.resolveSibling("target");
-        if (!Files.isDirectory(target)) {
-            return List.of();
-        }
-        try (Stream<Path> children = Files.list(target)) {
-            return children.map(child ->
-                            child.resolve("bin/pgbaton").toAbsolutePath().normalize())
-                    .filter(Files::isExecutable)
-                    .toList();
-        }
     }
 
     /// Creates a Java home of this version whose `java` prints its pid, path and arguments, one per line.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.request.RequestStatus.State;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,12 +16,8 @@ class LifecycleCommandsTest {
 
     private static final String VIEW = "/api/v1/clusters/orders/view";
 
+    @AutoClose
     private final StubService failover = new StubService();
-
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
 
     private Run run(State state, String command) {
         return failover.returning(VIEW, ClusterFixtures.view(1, 7)).runRequest(state, command.split(" "));

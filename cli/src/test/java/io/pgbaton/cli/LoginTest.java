@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +31,7 @@ class LoginTest {
     private Run run(StubService service, Map<String, String> environment, String... more) {
         Map<String, String> all = new HashMap<>(environment);
         all.put("HOME", home.toString());
-        List<String> arguments = new ArrayList<>(List.of("cluster", "show", "--monitor-url", service.url()));
-        arguments.addAll(List.of(more));
-        return Run.in(all, home, Terminal.plain(), arguments.toArray(String[]::new));
+        return Run.in(all, home, Terminal.plain(), Run.words("cluster show --monitor-url " + service.url(), more));
     }
 
     private Path token(String name, String content) throws IOException {
@@ -69,19 +66,11 @@ class LoginTest {
         Map<String, String> environment = Map.of("PGBATON_TOKEN", "secret", "HOME", home.toString());
         try (StubService service =
                 new StubService().returning("/api/v1/session/link", Map.of("code", "4f2a", "seconds", 600))) {
-            String[] link = {"token", "link", "--monitor-url", service.url()};
-            assertThat(Run.in(environment, home, Terminal.plain(), link).out())
+            String link = "token link --monitor-url " + service.url();
+            assertThat(Run.in(environment, home, Terminal.plain(), Run.words(link))
+                            .out())
                     .isEqualTo(service.url() + "/login#code=4f2a\n");
-            assertThat(Run.in(
-                                    environment,
-                                    home,
-                                    Terminal.plain(),
-                                    "token",
-                                    "link",
-                                    "--page",
-                                    "https://page/",
-                                    "--monitor-url",
-                                    service.url())
+            assertThat(Run.in(environment, home, Terminal.plain(), Run.words(link, "--page", "https://page/"))
                             .out())
                     .isEqualTo("https://page/login#code=4f2a\n");
             assertThat(service.authorizationHeaders()).containsOnly("Bearer secret");
@@ -141,8 +130,7 @@ class LoginTest {
             assertThat(service.certificates()).containsExactly("CN=alice", "");
             assertThat(service.authorizationHeaders()).containsExactly("", "Bearer secret");
 
-            authority.revoke(List.of(
-                    PemFile.certificates(monitor.certificate()).getFirst().getSerialNumber()));
+            authority.revoke(List.of(PemFile.certificate(monitor.certificate()).getSerialNumber()));
             Files.copy(authority.directory().revoked(), home.resolve(".config/pgbaton/revoked.crl"));
             assertThat(run(service, Map.of("PGBATON_TOKEN", "secret")).err()).contains(" is revoked");
             assertThat(service.authorizationHeaders()).hasSize(2);

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -73,15 +75,15 @@ class ManPagesTest {
     @Test
     void groffReportsNoWarnings() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/groff")), "groff is not installed");
+        List<String> command = new ArrayList<>(List.of("groff", "-man", "-ww", "-z", "-Tutf8"));
         for (Map.Entry<String, String> page : pages.entrySet()) {
-            Path file = Files.writeString(directory.resolve(page.getKey()), page.getValue());
-            Process groff = new ProcessBuilder("groff", "-man", "-ww", "-z", "-Tutf8", file.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String warnings = new String(groff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-            assertThat(groff.waitFor()).as(page.getKey()).isZero();
-            assertThat(warnings).as(page.getKey()).isEmpty();
+            command.add(Files.writeString(directory.resolve(page.getKey()), page.getValue())
+                    .toString());
         }
+
+        Process groff = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+        assertThat(groff.getInputStream()).asString(StandardCharsets.UTF_8).isEmpty();
+        assertThat(groff.waitFor()).isZero();
     }
 }

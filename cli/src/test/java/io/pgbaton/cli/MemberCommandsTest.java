@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.request.RequestStatus.State;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,12 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the requests, output and exit codes of the repmgr-compatible node commands.
 class MemberCommandsTest {
 
-    private final StubService failover = new StubService();
-
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
+    @AutoClose
+    private final StubService failover =
+            new StubService().returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -34,7 +31,6 @@ class MemberCommandsTest {
             standby switchover --cancel                        | {"type":"cancel-switchover"}                      | the scheduled switchover of orders was canceled
             """)
     void submitsRequestAndPrintsResult(String command, String requestJson, String message) {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         Run run = failover.runRequest(State.DONE, command.split(" "));
 
         assertThat(failover.requests().getLast()).endsWith("\"wish\":" + requestJson + "}");
@@ -53,7 +49,6 @@ class MemberCommandsTest {
             standby switchover --cancel               | REFUSED | SWITCHOVER_FAIL
             """)
     void failureHasOwnExitCodeAndOneLine(String command, State state, ExitCode code) {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         Run run = failover.runRequest(state, command.split(" "));
 
         assertThat(run.err()).startsWith("pgbaton: ").hasLineCount(1).contains("some reason");
@@ -62,7 +57,6 @@ class MemberCommandsTest {
 
     @Test
     void selectsNodeByName() {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
         Run run = failover.runRequest(State.DONE, "standby", "unregister", "--node-name", "orders-2");
 
@@ -79,7 +73,6 @@ class MemberCommandsTest {
             standby follow --node-id 0                          | --node-id 0 is out of range: must be at least 1
             """)
     void rejectsInvalidNode(String command, String message) {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
 
         Run run = failover.runRequest(State.DONE, command.split(" "));
 
@@ -89,7 +82,6 @@ class MemberCommandsTest {
 
     @Test
     void dryRunSetsFlagInRequest() {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         Run run = failover.runRequest(State.DONE, "standby", "unregister", "--node-id", "3", "--dry-run");
 
         assertThat(failover.requests().getLast()).contains("\"dryRun\":true");
@@ -121,7 +113,6 @@ class MemberCommandsTest {
             standby switchover --at noon                    | --at noon: expected a time such as 03:00
             """)
     void rejectsInvalidOptionsWithoutSubmitting(String command, String message) {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         Run run = failover.runRequest(State.DONE, command.split(" "));
 
         assertThat(run.err()).contains(message);
@@ -131,7 +122,6 @@ class MemberCommandsTest {
 
     @Test
     void schedulesSwitchover() {
-        failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
         Run run = failover.runRequest(
                 State.DONE, "standby", "switchover", "--to", "2", "--at", "2126-11-27T03:00:00Z", "--force");
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,8 @@ import picocli.CommandLine;
 class MentionedNamesTest {
 
     private static final Path ROOT = Path.of("..");
+    private static final Pattern CHECKED_FILE = Pattern.compile(
+            "[^/]*\\.md|docs/.*\\.md|distribution/src/(conf|prometheus)/.*|(libs/)?[a-z-]+/src/main/.*\\.java");
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
     private static final Pattern COMMAND =
             Pattern.compile("(?m)(?:`|^ *(?:\\$ |sudo )?|\\b[Rr]un )pgbaton ((?:[a-z]|--)[^`\\n|;&#]*)");
@@ -105,15 +109,23 @@ class MentionedNamesTest {
     }
 
     private static Map<Path, String> texts() throws IOException {
-        try (Stream<Path> files = Files.walk(ROOT)) {
-            return files.filter(
-                            file -> ROOT.relativize(file)
-                                    .toString()
-                                    .matches(
-                                            "[^/]*\\.md|docs/.*\\.md|distribution/src/(conf|prometheus)/.*|(libs/)?[a-z-]+/src/main/.*\\.java"))
-                    .collect(Collectors.toMap(
-                            file -> file,
-                            file -> file.toString().endsWith(".java") ? messages(read(file)) : read(file)));
+        Map<Path, String> texts = new HashMap<>();
+        collectTexts(ROOT, texts);
+        return texts;
+    }
+
+    /// Skips build output, in which files can disappear during the test.
+    private static void collectTexts(Path directory, Map<Path, String> texts) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                String name = ROOT.relativize(file).toString();
+                if (Files.isDirectory(file)
+                        && !name.matches("\\..*|testing|(libs/)?([a-z-]+/)?(target|node_modules)")) {
+                    collectTexts(file, texts);
+                } else if (CHECKED_FILE.matcher(name).matches()) {
+                    texts.put(file, name.endsWith(".java") ? messages(read(file)) : read(file));
+                }
+            }
         }
     }
 

@@ -16,31 +16,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeCheckTest {
 
+    @AutoClose
     private final StubService agent = new StubService();
 
     @TempDir
     private Path directory;
 
-    @AfterEach
-    void stop() {
-        agent.close();
-    }
-
     private Run check(ClusterStatus cluster, String... arguments) {
         try (StubService monitor = new StubService()) {
             monitor.returning("/api/v1/clusters/orders", cluster);
-            return Run.of(Stream.concat(
-                            Stream.of("node", "check", "--cluster", "orders", "--monitor-url", monitor.url()),
-                            Stream.of(arguments))
-                    .toArray(String[]::new));
+            return Run.line("node check --cluster orders --monitor-url " + monitor.url(), arguments);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.contracts.request.RequestStatus.State;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,12 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests `primary register`, `standby clone` and `node rejoin`, which differ only in request type and exit code.
 class NodeRequestsTest {
 
+    @AutoClose
     private final StubService failover = new StubService();
-
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
 
     private Run submit(String object, String verb, State state) {
         return failover.runRequest(state, object, verb, "--node-id", "3");

@@ -16,27 +16,20 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class NodeStatusTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
-    private final StubService agent = new StubService();
 
-    @AfterEach
-    void stop() {
-        monitor.close();
-        agent.close();
-    }
+    @AutoClose
+    private final StubService agent = new StubService();
 
     private Run status(ClusterStatus cluster, String... node) {
         monitor.returning("/api/v1/clusters/orders", cluster);
-        String[] all = new String[node.length + 6];
-        System.arraycopy(
-                new String[] {"node", "status", "--cluster", "orders", "--monitor-url", monitor.url()}, 0, all, 0, 6);
-        System.arraycopy(node, 0, all, 6, node.length);
-        return Run.of(all);
+        return Run.line("node status --cluster orders --monitor-url " + monitor.url(), node);
     }
 
     @Test

@@ -6,10 +6,9 @@ import io.pgbaton.cli.outcome.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,21 +40,14 @@ class NotifyTest {
                             "millis",
                             12)));
 
+    @AutoClose
     private final StubService notifier = new StubService();
 
     @TempDir
     private Path directory;
 
-    @AfterEach
-    void stop() {
-        notifier.close();
-    }
-
     private Run run(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("notify"));
-        all.addAll(List.of(arguments));
-        all.addAll(List.of("--notifier-url", notifier.url()));
-        return Run.of(all.toArray(String[]::new));
+        return Run.line("notify --notifier-url " + notifier.url(), arguments);
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.pgbaton.cli.output.Terminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +40,7 @@ class OptionRangesTest {
                 "cluster show orders --all                 | orders and --all cannot be used together",
                 "cluster topology billing                  | billing and --cluster orders conflict",
                 "cluster show --monitor-url http://a:99999 | --monitor-url \"http://a:99999\" is not a valid URL",
-                "fleet show --limit 0                      | --limit 0 is out of range",
+                "fleet show --limit 0                      | --limit 0 is out of range: must be at least 1",
                 "fleet watch --count 0                     | --count 0 is out of range",
                 "standby switchover --cancel --to n2       | --cancel cannot be used with --to",
             })
@@ -56,16 +56,12 @@ class OptionRangesTest {
         assertThat(run.out()).isEmpty();
     }
 
+    @AutoClose
     private static final StubService FLEET = new StubService();
 
     @BeforeAll
     static void record() {
         FLEET.returning("/api/v1/clusters/orders", ClusterFixtures.healthyOrders())
                 .returning("/api/v1/clusters", List.of(ClusterFixtures.healthyOrders()));
-    }
-
-    @AfterAll
-    static void stop() {
-        FLEET.close();
     }
 }

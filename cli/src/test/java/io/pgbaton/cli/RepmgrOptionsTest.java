@@ -7,9 +7,8 @@ import io.pgbaton.contracts.request.RequestStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,17 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests compatibility with repmgr's command-line options.
 class RepmgrOptionsTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
+
+    @AutoClose
     private final StubService failover = new StubService();
 
     @TempDir
     private Path directory;
-
-    @AfterEach
-    void stop() {
-        monitor.close();
-        failover.close();
-    }
 
     @Test
     void dumpListsSettingsAndMasksSecrets() throws IOException {
@@ -70,18 +66,16 @@ class RepmgrOptionsTest {
     void logLevelControlsVerbosity() {
         monitor.returning("/api/v1/clusters", List.of());
 
-        assertThat(Run.of("cluster", "show", "-L", "DEBUG", "--monitor-url", monitor.url())
+        assertThat(Run.line("cluster show -L DEBUG --monitor-url", monitor.url())
                         .err())
                 .contains("monitor service: ");
-        assertThat(Run.of("cluster", "show", "--log-level=INFO", "--monitor-url", monitor.url())
+        assertThat(Run.line("cluster show --log-level=INFO --monitor-url", monitor.url())
                         .err())
                 .isEmpty();
-        assertThat(Run.of("cluster", "show", "-L", "debug", "--monitor-url", monitor.url())
+        assertThat(Run.line("cluster show -L debug --monitor-url", monitor.url())
                         .err())
                 .contains("monitor service: ");
-        assertThat(Run.of("cluster", "show", "-L", "LOUD").err())
-                .contains("LOUD")
-                .hasLineCount(1);
+        assertThat(Run.line("cluster show -L LOUD").err()).contains("LOUD").hasLineCount(1);
     }
 
     @Test
@@ -136,7 +130,7 @@ class RepmgrOptionsTest {
     @Test
     void trailingHostOptionPrintsHelp() {
         assertThat(Run.of("-h").out()).startsWith("Usage: pgbaton ");
-        assertThat(Run.of("cluster", "show", "-h").out()).startsWith("Usage: pgbaton cluster show ");
+        assertThat(Run.line("cluster show -h").out()).startsWith("Usage: pgbaton cluster show ");
     }
 
     @Test
@@ -147,7 +141,7 @@ class RepmgrOptionsTest {
 
         assertThat(run.out()).startsWith("1,0,0\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(Run.of("--csv", "--bogus", "cluster", "show").err())
+        assertThat(Run.line("--csv --bogus cluster show").err())
                 .contains("unknown command or option \"--bogus\"", "pgbaton cluster show --help")
                 .hasLineCount(1);
     }
@@ -172,8 +166,7 @@ class RepmgrOptionsTest {
     void waitValueIsOptional() {
         failover.runRequest(State.DONE, "service", "unpause");
 
-        Run run = Run.of(
-                "standby", "follow", "-w", "--node-id", "2", "--cluster", "orders", "--failover-url", failover.url());
+        Run run = Run.line("standby follow -w --node-id 2 --cluster orders --failover-url", failover.url());
 
         assertThat(run.out()).contains("node 2 streams from the primary of orders");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -192,9 +185,8 @@ class RepmgrOptionsTest {
 
     private Run status(String... arguments) {
         failover.returning("/api/v1/clusters/orders/view", ClusterFixtures.view(1, 7));
-        List<String> all = new ArrayList<>(List.of("service", "status", "--cluster", "orders"));
-        all.addAll(List.of("--monitor-url", monitor.url(), "--failover-url", failover.url()));
-        all.addAll(List.of(arguments));
-        return Run.of(all.toArray(String[]::new));
+        return Run.line(
+                "service status --cluster orders --monitor-url " + monitor.url() + " --failover-url " + failover.url(),
+                arguments);
     }
 }

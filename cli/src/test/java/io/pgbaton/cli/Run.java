@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The result of running the CLI in-process, in a time zone other than UTC. JSON output is validated against its
 /// schema.
@@ -17,6 +18,15 @@ record Run(ExitCode code, String out, String err) {
 
     static Run of(String... arguments) {
         return in(Map.of(), Path.of("/nonexistent"), Terminal.plain(), arguments);
+    }
+
+    /// Runs a command whose words are separated by spaces, with further arguments.
+    static Run line(String command, String... more) {
+        return of(words(command, more));
+    }
+
+    static String[] words(String command, String... more) {
+        return Stream.concat(Stream.of(command.split(" ")), Stream.of(more)).toArray(String[]::new);
     }
 
     static Run in(Map<String, String> environment, Path directory, Terminal terminal, String... arguments) {

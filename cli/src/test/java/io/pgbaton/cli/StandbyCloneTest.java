@@ -8,10 +8,9 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.RequestStatus;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class StandbyCloneTest {
@@ -19,12 +18,8 @@ class StandbyCloneTest {
     private static final RequestStatus RUNNING = status(RequestStatus.State.RUNNING);
     private static final long MB = 1 << 20;
 
+    @AutoClose
     private final StubService failover = new StubService();
-
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
 
     private static RequestStatus status(RequestStatus.State state) {
         return new RequestStatus(
@@ -46,18 +41,7 @@ class StandbyCloneTest {
                         copied(150),
                         copied(1000),
                         status(RequestStatus.State.DONE));
-        return Run.in(
-                Map.of(),
-                Path.of("/nonexistent"),
-                terminal,
-                "standby",
-                "clone",
-                "--cluster",
-                "orders",
-                "--node-id",
-                "3",
-                "--failover-url",
-                failover.url());
+        return Run.in(Map.of(), Path.of("/nonexistent"), terminal, Run.words(command()));
     }
 
     @Test
@@ -121,9 +105,10 @@ class StandbyCloneTest {
     }
 
     private Run clone(String... options) {
-        List<String> arguments = new ArrayList<>(List.of("standby", "clone", "--cluster", "orders", "--node-id", "3"));
-        arguments.addAll(List.of("--failover-url", failover.url()));
-        arguments.addAll(List.of(options));
-        return Run.in(Map.of(), Path.of("/nonexistent"), Terminal.plain(), arguments.toArray(new String[0]));
+        return Run.line(command(), options);
+    }
+
+    private String command() {
+        return "standby clone --cluster orders --node-id 3 --failover-url " + failover.url();
     }
 }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,18 +24,11 @@ class StandbySwitchoverTest {
     private static final String REQUESTS = "/api/v1/clusters/orders/requests";
     private static final String REQUEST = "/api/v1/requests/r-1";
 
+    @AutoClose
     private final StubService failover = new StubService();
 
-    @AfterEach
-    void stop() {
-        failover.close();
-    }
-
     private Run switchover(String... arguments) {
-        List<String> all = new ArrayList<>(
-                List.of("standby", "switchover", "--cluster", "orders", "--failover-url", failover.url()));
-        all.addAll(List.of(arguments));
-        return Run.of(all.toArray(String[]::new));
+        return Run.line("standby switchover --cluster orders --failover-url " + failover.url(), arguments);
     }
 
     private static RequestStatus status(State state, String... steps) {
@@ -75,7 +68,7 @@ class StandbySwitchoverTest {
         Path conf = Files.writeString(directory.resolve("agent.conf"), "cluster=orders\nnode_id = 2\n");
         failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no"));
 
-        Run.of("standby", "switchover", "-f", conf.toString(), "--failover-url", failover.url());
+        Run.line("standby switchover -f", conf.toString(), "--failover-url", failover.url());
 
         assertThat(failover.requests().get(1)).endsWith("\"wish\":{\"type\":\"switchover\",\"to\":2}}");
     }

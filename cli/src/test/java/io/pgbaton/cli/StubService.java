@@ -29,6 +29,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /// A stub pgbaton service over HTTP. It returns the queued responses for each path in order, and repeats the last
 /// one.
 final class StubService implements AutoCloseable {
+    static {
+        // Nagle's algorithm would delay each response by 40 ms.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
 
     private final String scheme;
     private final HttpServer server;

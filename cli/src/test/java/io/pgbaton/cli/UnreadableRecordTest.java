@@ -7,7 +7,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +16,7 @@ class UnreadableRecordTest {
 
     private static final Map<String, Object> UNREADABLE = Map.of("cluster", "crm", "health", "OK");
 
+    @AutoClose
     private final StubService service = new StubService();
 
     @BeforeEach
@@ -30,18 +31,8 @@ class UnreadableRecordTest {
                 .returning("/api/v1/clusters/billing/view", ClusterView.empty(new ClusterId("billing")));
     }
 
-    @AfterEach
-    void stop() {
-        service.close();
-    }
-
     private Run run(String... arguments) {
-        String[] all = List.of(
-                        List.of(arguments), List.of("--monitor-url", service.url(), "--failover-url", service.url()))
-                .stream()
-                .flatMap(List::stream)
-                .toArray(String[]::new);
-        return Run.of(all);
+        return Run.line("--monitor-url " + service.url() + " --failover-url " + service.url(), arguments);
     }
 
     @Test

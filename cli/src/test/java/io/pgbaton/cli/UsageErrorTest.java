@@ -6,45 +6,35 @@ import io.pgbaton.cli.outcome.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that every error is one actionable line on stderr.
 class UsageErrorTest {
 
+    @AutoClose
     private final StubService service = new StubService();
-
-    @AfterEach
-    void stop() {
-        service.close();
-    }
 
     @Test
     void suggestsCorrectionForMisspelledVerb() {
         assertRefused(
                 "pgbaton: unknown command or option \"shw\", did you mean show? (see pgbaton cluster --help)\n",
-                "cluster",
-                "shw");
+                "cluster shw");
     }
 
     @Test
     void suggestsCorrectionForUnknownOption() {
         assertRefused(
                 "pgbaton: unknown command or option \"--jsno\", did you mean --json? (see pgbaton node status --help)\n",
-                "node",
-                "status",
-                "--jsno");
+                "node status --jsno");
     }
 
     @Test
     void rejectsConflictingFormats() {
         assertRefused(
                 "pgbaton: --csv, --json are mutually exclusive (specify only one) (see pgbaton cluster show --help)\n",
-                "cluster",
-                "show",
-                "--csv",
-                "--json");
+                "cluster show --csv --json");
     }
 
     @Test
@@ -52,19 +42,14 @@ class UsageErrorTest {
         assertRefused(
                 "pgbaton: invalid cluster name \"Orders!\": use 1 to 63 characters from a-z, 0-9, _ and -, starting with a "
                         + "letter or digit\n",
-                "cluster",
-                "show",
-                "Orders!");
+                "cluster show Orders!");
     }
 
     @Test
     void reportsMissingConfigurationFile() {
         assertRefused(
                 "pgbaton: configuration file /nonexistent/agent.conf does not exist: specify another with -f\n",
-                "-f",
-                "/nonexistent/agent.conf",
-                "cluster",
-                "show");
+                "-f /nonexistent/agent.conf cluster show");
     }
 
     @Test
@@ -73,9 +58,7 @@ class UsageErrorTest {
 
         assertRefused(
                 "pgbaton: " + conf + ", line 3: node_id \"one\" is invalid: it must be a positive integer\n",
-                "node",
-                "status",
-                "-f",
+                "node status -f",
                 conf.toString());
     }
 
@@ -83,8 +66,7 @@ class UsageErrorTest {
     void requiresCluster() {
         assertRefused(
                 "pgbaton: no cluster specified: use --cluster NAME, or -f with a node's agent.conf\n",
-                "standby",
-                "switchover");
+                "standby switchover");
     }
 
     @Test
@@ -92,22 +74,19 @@ class UsageErrorTest {
         assertRefused(
                 "pgbaton: --monitor-url \"monitor:8742\" is not a valid URL: use http://host:port or "
                         + "https://host:port\n",
-                "cluster",
-                "show",
-                "--monitor-url",
-                "monitor:8742");
+                "cluster show --monitor-url monitor:8742");
     }
 
     @Test
     void printsServiceErrorForUnknownCluster() {
         service.failing("/api/v1/clusters/nope", 404, "unknown cluster nope");
 
-        assertRefused("pgbaton: unknown cluster nope\n", "cluster", "show", "nope", "--monitor-url", service.url());
+        assertRefused("pgbaton: unknown cluster nope\n", "cluster show nope --monitor-url", service.url());
     }
 
     @Test
     void unreachableServiceExitsWith6AndListsAddresses() {
-        Run run = Run.of("cluster", "show", "--monitor-url", "http://127.0.0.1:1,http://127.0.0.1:2");
+        Run run = Run.line("cluster show --monitor-url http://127.0.0.1:1,http://127.0.0.1:2");
 
         assertThat(run.err())
                 .isEqualTo(
@@ -120,7 +99,7 @@ class UsageErrorTest {
     void unexpectedResponseExitsWith6() {
         service.returning("/api/v1/clusters", Map.of("hello", "world"));
 
-        Run run = Run.of("cluster", "show", "--monitor-url", service.url());
+        Run run = Run.line("cluster show --monitor-url", service.url());
 
         assertThat(run.err())
                 .contains("belongs to a pgbaton service of the same version")
@@ -132,7 +111,7 @@ class UsageErrorTest {
     void incompleteRecordExitsWith6() {
         service.returning("/api/v1/clusters/orders", Map.of("cluster", "orders"));
 
-        Run run = Run.of("cluster", "show", "orders", "--monitor-url", service.url());
+        Run run = Run.line("cluster show orders --monitor-url", service.url());
 
         assertThat(run.err())
                 .contains("returned an invalid ClusterStatus (", "belongs to a pgbaton service of the same version")
@@ -151,7 +130,7 @@ class UsageErrorTest {
 
     @Test
     void helpListsExamplesAndExitCodes() {
-        Run run = Run.of("standby", "switchover", "--help");
+        Run run = Run.line("standby switchover --help");
 
         assertThat(run.out())
                 .contains("Examples:", "pgbaton standby switchover --cluster orders --to orders-2 --dry-run")
@@ -159,8 +138,8 @@ class UsageErrorTest {
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 
-    private static void assertRefused(String line, String... arguments) {
-        Run run = Run.of(arguments);
+    private static void assertRefused(String line, String command, String... more) {
+        Run run = Run.line(command, more);
         assertThat(run.err()).isEqualTo(line);
         assertThat(run.out()).isEmpty();
         assertThat(run.code()).isEqualTo(ExitCode.BAD_CONFIG);

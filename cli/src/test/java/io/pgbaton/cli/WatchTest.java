@@ -13,17 +13,13 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class WatchTest {
 
+    @AutoClose
     private final StubService monitor = new StubService();
-
-    @AfterEach
-    void stop() {
-        monitor.close();
-    }
 
     private Run watch(Terminal terminal, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
@@ -100,11 +96,5 @@ class WatchTest {
                 .run("fleet", "watch", "--interval", "1d", "--monitor-url", monitor.url());
 
         assertThat(code).isEqualTo(ExitCode.SUCCESS);
-    }
-
-    @Test
-    void rejectsZeroCount() {
-        assertThat(watch(Terminal.plain(), "fleet", "watch", "--count", "0").err())
-                .contains("--count 0 is out of range");
     }
 }
