@@ -8,6 +8,7 @@ import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.AtomicFiles;
 import io.pgbaton.kafka.RecordSigning;

@@ -1,8 +1,8 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.action.PgBouncerControl;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.kafka.DecisionReader;
+import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.decision.ClusterView;

@@ -1,12 +1,12 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.action.PgBouncerControl;
-import io.pgbaton.agent.action.ReplicationSlots;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.PrimaryWatch;
+import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.report.HeartbeatPublisher;
+import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;

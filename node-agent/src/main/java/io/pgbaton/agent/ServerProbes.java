@@ -1,7 +1,5 @@
 package io.pgbaton.agent;
 
-import io.pgbaton.agent.action.CertificateReload;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.health.ConninfoProbe;
@@ -11,6 +9,7 @@ import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.agent.health.StorageCheck;
 import io.pgbaton.agent.health.WriteProbe;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.EnglishLogRetry;
 import io.pgbaton.agent.postgres.InheritedSettings;
@@ -19,6 +18,7 @@ import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.ServerStarter;
 import io.pgbaton.agent.postgres.StartSettings;
+import io.pgbaton.agent.settings.CertificateReload;
 import io.pgbaton.agent.state.StateDirectory;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay

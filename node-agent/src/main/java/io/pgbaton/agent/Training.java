@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.lease.LeaseRules;
+import io.pgbaton.agent.warmup.FailoverWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-/// The node agent: its entry point, the wiring of its components, and the loop that executes each move.
+/// The node agent: its entry points and the wiring of its components.
 @NullMarked
 package io.pgbaton.agent;
 

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ArchiveReader;
-import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.archive.ArchiveReader;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.TimelinePlaceholders;
 import io.pgbaton.contracts.id.Timeline;

@@ -1,8 +1,8 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.SynchronousCommitState;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import java.io.IOException;

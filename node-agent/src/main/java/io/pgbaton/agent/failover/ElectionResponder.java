@@ -1,14 +1,14 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
 import io.pgbaton.agent.lease.FreezeReply;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.PostgresVersion;

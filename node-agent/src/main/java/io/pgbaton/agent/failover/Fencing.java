@@ -1,10 +1,10 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.agent.report.Events;

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.MoveResult;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.state.LeaseState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ArchiveHandover;
-import io.pgbaton.agent.action.ServerContext;
-import io.pgbaton.agent.action.SynchronizedStandbySlots;
+import io.pgbaton.agent.archive.ArchiveHandover;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.TargetedRecovery;
+import io.pgbaton.agent.slots.SynchronizedStandbySlots;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;

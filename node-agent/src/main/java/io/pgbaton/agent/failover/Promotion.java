@@ -1,15 +1,14 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.LineageTracker;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.Voters;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.EventKind;

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.health.ProcessActivity;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.WorkMeter;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Role;

@@ -1,10 +1,10 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.InheritedSettingsRepair;
-import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.WalEnd;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
 import io.pgbaton.agent.health.WorkMeter;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.contracts.id.Lsn;

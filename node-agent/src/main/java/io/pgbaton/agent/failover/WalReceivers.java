@@ -1,9 +1,9 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ReplicationSettings;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.PlannedStatement;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
 import java.sql.Connection;

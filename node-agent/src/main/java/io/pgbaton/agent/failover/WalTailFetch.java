@@ -1,9 +1,9 @@
 package io.pgbaton.agent.failover;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.health.WorkMeter;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.WalTailRequest;

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.ServerContext;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.ClusterParameters;

@@ -1,15 +1,15 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.action.ReplicationSlots;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.StandbyMinimums;
+import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;

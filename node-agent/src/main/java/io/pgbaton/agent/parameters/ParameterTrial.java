@@ -1,8 +1,8 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.clone.DirectoryTrees;
 import io.pgbaton.agent.config.ManagedSettings;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;

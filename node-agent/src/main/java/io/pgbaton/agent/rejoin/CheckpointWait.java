@@ -1,10 +1,10 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.report.Events;

@@ -1,18 +1,18 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.LineageTracker;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.clone.Cloner;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.failover.LineageTracker;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.PreservedFiles;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;

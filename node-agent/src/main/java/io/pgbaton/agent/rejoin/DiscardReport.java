@@ -1,8 +1,8 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.wal.DiscardedWal;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.FreezeAnswer;

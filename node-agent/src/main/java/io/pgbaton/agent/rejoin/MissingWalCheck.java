@@ -1,15 +1,14 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
@@ -18,6 +17,7 @@ import io.pgbaton.agent.postgres.wal.StartupProcess;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalAvailability;
 import io.pgbaton.agent.postgres.wal.WalFiles;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.health.WorkMeter;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.Sessions;

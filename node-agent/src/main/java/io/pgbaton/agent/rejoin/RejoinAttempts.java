@@ -1,9 +1,9 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;

@@ -1,17 +1,17 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.ServerState;

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.RejoinRecord.Discard;
 import io.pgbaton.agent.decide.RejoinRecord.Method;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.EventKind;

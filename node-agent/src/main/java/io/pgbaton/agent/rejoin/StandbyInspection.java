@@ -1,10 +1,10 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.RecoveryFailure;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;

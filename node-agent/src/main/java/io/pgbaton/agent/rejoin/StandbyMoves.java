@@ -1,20 +1,20 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.LineageTracker;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
+import io.pgbaton.agent.failover.LineageTracker;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;

@@ -1,16 +1,16 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.InheritedSettingsRepair;
-import io.pgbaton.agent.action.MoveResult;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RecoveryFailure;
 import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.settings.InheritedSettingsRepair;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;

@@ -1,17 +1,17 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.action.ClusterContext;
-import io.pgbaton.agent.action.LineageTracker;
-import io.pgbaton.agent.action.MoveScope;
-import io.pgbaton.agent.action.ReplicationSettings;
-import io.pgbaton.agent.action.ServerContext;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.failover.ElectionResponder;
+import io.pgbaton.agent.failover.LineageTracker;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.MoveScope;
+import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalComparison;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;

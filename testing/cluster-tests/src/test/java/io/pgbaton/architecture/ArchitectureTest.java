@@ -107,8 +107,9 @@ class ArchitectureTest {
             .resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..");
 
     @ArchTest
-    static final ArchRule packages_are_named_after_features =
-            noClasses().should().resideInAnyPackage("..util..", "..common..", "..helper..", "..impl..", "..dto..");
+    static final ArchRule packages_are_named_after_features = noClasses()
+            .should()
+            .resideInAnyPackage("..util..", "..common..", "..helper..", "..impl..", "..dto..", "..agent.action..");
 
     @ArchTest
     static final ArchRule classes_are_in_the_project_namespace =

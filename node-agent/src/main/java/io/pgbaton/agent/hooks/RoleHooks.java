@@ -1,0 +1,174 @@
+package io.pgbaton.agent.hooks;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.decide.RoleChange;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Niceness;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.report.ServerState;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs `role_change_command` for each change, one at a time. It only watches the agent's state, so a command
+/// can never delay fencing or a promotion.
+public final class RoleHooks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoleHooks.class);
+    private static final long POLL_MILLIS = 50;
+    private static final long MAX_OUTPUT_BYTES = 1 << 20;
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final AgentConfig.Automation config;
+    private final Path output;
+    private final Queue<RoleChange> queue = new ArrayDeque<>();
+    private final Thread thread = Thread.ofPlatform().daemon().name("hooks").unstarted(this::run);
+    private @Nullable RoleChange last;
+    private volatile boolean closing;
+
+    public RoleHooks(ServerContext server, ClusterContext cluster) {
+        this.server = server;
+        this.cluster = cluster;
+        this.config = server.config().automation();
+        this.output = server.state().path().resolve("role-change.log");
+    }
+
+    public void start() {
+        if (!config.hook().isBlank()) {
+            thread.start();
+        }
+    }
+
+    /// From here on, only the command for a fence runs, because no agent may follow that would run it.
+    public void stop() {
+        closing = true;
+    }
+
+    /// Waits for that command, within the time that the guard allows for the agent's exit.
+    public void awaitStop() {
+        Pause.until(() -> !thread.isAlive(), Duration.ofSeconds(5), 10);
+    }
+
+    private void run() {
+        boolean finalRound = false;
+        while (!finalRound || !queue.isEmpty()) {
+            finalRound = closing;
+            watch();
+            RoleChange change = queue.poll();
+            if (change == null) {
+                Pause.millis(POLL_MILLIS);
+            } else if (!isObsolete(change)) {
+                execute(change).ifPresent(failure -> report(change, failure));
+            }
+        }
+    }
+
+    private void watch() {
+        Observation seen = server.observer().last();
+        RoleChange.after(
+                        last,
+                        cluster.durable().current(),
+                        seen.state() == ServerState.RUNNING ? seen.role() : null,
+                        cluster.leases().lease().isValid(cluster.leases().now()))
+                .ifPresent(change -> {
+                    last = change;
+                    queue.add(change);
+                });
+    }
+
+    /// A late command for the primary role would direct clients to a node that has lost it.
+    private boolean isObsolete(RoleChange change) {
+        watch();
+        return closing
+                ? change.kind() != RoleChange.Kind.FENCED
+                : change.kind() == RoleChange.Kind.PRIMARY && !queue.isEmpty();
+    }
+
+    /// Returns how the command failed.
+    private Optional<String> execute(RoleChange change) {
+        LOG.info("Running role_change_command for the role {} in term {}", change.word(), change.term());
+        try {
+            Process process = launch(change);
+            boolean inTime =
+                    Pause.until(() -> !process.isAlive() || isObsolete(change), config.hookTimeout(), POLL_MILLIS);
+            if (!process.isAlive()) {
+                return Optional.of("exited with status " + process.exitValue()).filter(_ -> process.exitValue() != 0);
+            }
+            // The parent goes first, so that it cannot continue when a child ends.
+            List<ProcessHandle> children = process.descendants().toList();
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+            return inTime
+                    ? Optional.empty()
+                    : Optional.of("timed out after " + config.hookTimeout().toSeconds() + " s");
+        } catch (IOException e) {
+            return Optional.of("could not be started: " + ServerContext.oneLine(e));
+        }
+    }
+
+    private Process launch(RoleChange change) throws IOException {
+        AgentConfig.Node node = server.config().node();
+        List<String> command = new ArrayList<>(List.of("sh", "-c", config.hook() + " \"$@\"", "sh"));
+        command.addAll(change.arguments(config.hookPrimaryName()));
+        command.add(node.cluster().name());
+        // A full disk must not keep the command from running.
+        ProcessBuilder builder = new ProcessBuilder(Niceness.atNormalPriority(command))
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        canWriteOutput()
+                                ? ProcessBuilder.Redirect.appendTo(output.toFile())
+                                : ProcessBuilder.Redirect.DISCARD);
+        builder.environment()
+                .putAll(Map.of(
+                        "PGBATON_CLUSTER",
+                        node.cluster().name(),
+                        "PGBATON_NODE_NAME",
+                        node.name(),
+                        "PGBATON_ROLE",
+                        change.word(),
+                        "PGBATON_TERM",
+                        change.term().toString()));
+        return builder.start();
+    }
+
+    private boolean canWriteOutput() {
+        try {
+            Files.writeString(
+                    output,
+                    "-- " + Instant.now() + "\n",
+                    StandardOpenOption.CREATE,
+                    output.toFile().length() > MAX_OUTPUT_BYTES
+                            ? StandardOpenOption.TRUNCATE_EXISTING
+                            : StandardOpenOption.APPEND);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// The output stays on the host, because it could contain secrets.
+    private void report(RoleChange change, String failure) {
+        String details = "role_change_command for the role " + change.word() + " " + failure + "; see " + output;
+        LOG.warn("{}", details);
+        cluster.events().emit(EventKind.ROLE_HOOK_FAILED, Events.Content.failed(details));
+    }
+}

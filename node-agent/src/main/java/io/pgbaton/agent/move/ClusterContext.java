@@ -1,0 +1,23 @@
+package io.pgbaton.agent.move;
+
+import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.report.HeartbeatPublisher;
+import io.pgbaton.agent.report.Reports;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.agent.state.DurableNodeState;
+import io.pgbaton.agent.state.LeaseState;
+
+/// The cluster-related dependencies of a move: decisions, lease state, publishers and the client for other agents.
+public record ClusterContext(
+        DecisionLogState decisions,
+        LeaseState leases,
+        HeartbeatPublisher heartbeats,
+        Reports reports,
+        Events events,
+        PeerHttp peers) {
+
+    public DurableNodeState durable() {
+        return leases.durable();
+    }
+}

@@ -1,0 +1,90 @@
+package io.pgbaton.agent.settings;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.state.DurableFiles;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.credentials.Credentials;
+import io.pgbaton.credentials.LiveCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reloads PostgreSQL when the node's certificate, the CA certificates or the CRLs change, because PostgreSQL does
+/// not detect this itself. The last loaded state is stored in the state directory. A change made while no agent was
+/// running is therefore picked up, and an agent restart alone causes no reload.
+public final class CertificateReload implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
+    private static final long POLL_MILLIS = 1_000;
+    private static final long RETRY_MILLIS = 60_000;
+
+    private final ServerContext server;
+    private final LiveCredentials credentials;
+    private final Path loadedRecord;
+
+    public CertificateReload(ServerContext server, LiveCredentials credentials) {
+        this.server = server;
+        this.credentials = credentials;
+        this.loadedRecord = server.state().path().resolve("certificates");
+    }
+
+    @Override
+    public void run() {
+        String loaded = readLoaded();
+        while (!Thread.currentThread().isInterrupted()) {
+            String current = signatures(credentials.current());
+            // Reload with a signal: a server with an expired certificate may reject all connections.
+            if (!current.equals(loaded) && server.observer().last().state() == ServerState.RUNNING) {
+                Postgres.Outcome reloaded = server.postgres().reload();
+                if (reloaded.done()) {
+                    loaded = current;
+                    loadedRecord(current);
+                } else {
+                    LOG.warn(
+                            "Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}",
+                            reloaded.message());
+                    Pause.millis(RETRY_MILLIS);
+                }
+            }
+            Pause.millis(POLL_MILLIS);
+        }
+    }
+
+    /// A signature covers the entire content of its certificate or CRL.
+    private static String signatures(Credentials current) {
+        return Stream.of(
+                        current.tls().chain().stream().map(X509Certificate::getSignature),
+                        current.trusted().authorities().stream().map(X509Certificate::getSignature),
+                        current.trusted().revocations().stream().map(X509CRL::getSignature))
+                .flatMap(some -> some)
+                .map(HexFormat.of()::formatHex)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String readLoaded() {
+        try {
+            return Files.readString(loadedRecord);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private void loadedRecord(String loaded) {
+        try {
+            DurableFiles.replace(loadedRecord, loaded);
+        } catch (IOException e) {
+            LOG.debug(
+                    "Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}",
+                    ServerContext.oneLine(e));
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.pgbaton.agent.settings;
+
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.postgres.LocalPostgres;
+import io.pgbaton.agent.postgres.SettingOverride;
+import io.pgbaton.agent.postgres.SettingOverrideRules;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.contracts.EventKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Overrides harmful inherited settings before each start, and whenever the configuration changes while the
+/// server runs. The files are then also correct if something else starts the server. Each override is reported
+/// once.
+public final class InheritedSettingsRepair {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
+    private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private static final long RELOAD_POLL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final InheritedSettings inherited;
+    private @Nullable FileTime lastChecked;
+    private long reloadPolledAt = System.nanoTime() - RELOAD_POLL_NANOS;
+    private String lastReload = "";
+    private long failedAt;
+    private String lastFailure = "";
+
+    public InheritedSettingsRepair(ServerContext server, ClusterContext cluster) {
+        this.server = server;
+        this.cluster = cluster;
+        this.inherited =
+                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+    }
+
+    /// Returns why the server must not be started, or empty if its configuration is correct.
+    public Optional<String> beforeStart() throws IOException {
+        Optional<String> conflict = inherited.dataDirectoryMismatch();
+        if (conflict.isEmpty()) {
+            report(inherited.beforeStart());
+        }
+        return conflict;
+    }
+
+    /// Supplies an open connection that the caller must not close.
+    @FunctionalInterface
+    public interface SessionSupplier {
+        Connection borrow() throws SQLException;
+    }
+
+    /// Checks a running server through an existing session. Every election modifies the file, and a new login with
+    /// TLS and SCRAM would be the slowest step of the election.
+    public void check(SessionSupplier session) throws IOException {
+        FileTime lastModified = lastModified();
+        boolean wait = !lastFailure.isEmpty() && System.nanoTime() - failedAt < RETRY_NANOS;
+        if (wait) {
+            return;
+        }
+        try {
+            if (lastModified.equals(lastChecked)) {
+                checkAfterReload(session);
+                return;
+            }
+            // Both calls read the file. In this order, a value that is set between them is also reported.
+            Map<String, String> settings = inherited.missingSettings();
+            List<SettingOverride> found = inherited.whileRunning(session.borrow());
+            found.forEach(setting -> settings.put(setting.name(), setting.set()));
+            if (!settings.isEmpty()) {
+                server.postgres().configure(settings);
+                report(found);
+            }
+            // Store the time from before the check, so that any later write, including ours, triggers another
+            // check.
+            lastChecked = lastModified;
+            lastFailure = "";
+        } catch (SQLException e) {
+            failedAt = System.nanoTime();
+            String message = ServerContext.oneLine(e);
+            if (!message.equals(lastFailure)) {
+                lastFailure = message;
+                LOG.warn("Failed to override inherited PostgreSQL settings: {}", message);
+            }
+        }
+    }
+
+    /// An edit of `postgresql.conf` leaves `postgresql.auto.conf` unchanged, but is followed by a reload.
+    private void checkAfterReload(SessionSupplier session) throws SQLException, IOException {
+        if (System.nanoTime() - reloadPolledAt < RELOAD_POLL_NANOS) {
+            return;
+        }
+        reloadPolledAt = System.nanoTime();
+        String reload = reloadTime(session.borrow());
+        if (reload.equals(lastReload)) {
+            return;
+        }
+        Optional<String> edited = inherited.editedRestoreCommand();
+        if (edited.filter(String::isEmpty).isPresent()) {
+            server.postgres().reset(SettingOverrideRules.RESTORE);
+        } else if (edited.isPresent()) {
+            server.postgres().configure(Map.of(SettingOverrideRules.RESTORE, edited.get()));
+        }
+        lastReload = reload;
+        lastChecked = null;
+    }
+
+    private static String reloadTime(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT pg_catalog.pg_conf_load_time()")) {
+            return row.next() ? String.valueOf(row.getString(1)) : "";
+        }
+    }
+
+    private FileTime lastModified() throws IOException {
+        Path file = server.directory().path().resolve("postgresql.auto.conf");
+        return Files.exists(file) ? Files.getLastModifiedTime(file) : FileTime.fromMillis(0);
+    }
+
+    private void report(List<SettingOverride> overruled) {
+        for (SettingOverride setting : overruled) {
+            LOG.warn("{}", setting.message());
+            cluster.events()
+                    .emit(
+                            EventKind.SETTING_OVERRULED,
+                            Events.Content.succeeded(setting.message(), Map.of("setting", setting.name())));
+        }
+    }
+}

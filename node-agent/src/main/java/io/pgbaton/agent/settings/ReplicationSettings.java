@@ -1,0 +1,138 @@
+package io.pgbaton.agent.settings;
+
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.MemberAddress;
+import io.pgbaton.agent.report.ChildNodes;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.NodeName;
+import io.pgbaton.contracts.id.PostgresVersion;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// Builds the connection strings for other nodes, and the settings that make the local server stream from one of
+/// them.
+public final class ReplicationSettings {
+
+    /// The settings of every managed server: no restart without the agent (rule L5), and following new timelines.
+    public static final Map<String, String> ALWAYS =
+            Map.of("restart_after_crash", "off", "recovery_target_timeline", "latest");
+
+    static final String APPLY_DELAY = "recovery_min_apply_delay";
+
+    private final AgentConfig config;
+    private final Supplier<ClusterView> view;
+
+    /// `view` supplies the current view.
+    public ReplicationSettings(AgentConfig config, Supplier<ClusterView> view) {
+        this.config = config;
+        this.view = view;
+    }
+
+    /// Returns the connection string for another node: its address from the view, with this node's login settings.
+    public Conninfo conninfoOf(ClusterView view, NodeId node) throws IOException {
+        return view.member(node)
+                .flatMap(MemberAddress::of)
+                .map(config.node()::at)
+                .map(this::withPassfile)
+                .orElseThrow(() -> new IOException("the view has no server address for node " + node + ""));
+    }
+
+    /// Returns the connection string for streaming, with the replication user and this node's name. The name must
+    /// be right from the first connection, because synchronous commits are acknowledged by `application_name`.
+    public Conninfo forStreaming(Conninfo upstream) {
+        return withPassfile(upstream.without("dbname").without("password"))
+                .with("user", config.server().replication().user())
+                .with("application_name", applicationName());
+    }
+
+    /// Returns this node's name in the view. Falls back to the configured name if the node is not a member yet, or
+    /// if PostgreSQL would alter the view's name.
+    String applicationName() {
+        return view.get()
+                .member(config.node().id())
+                .map(member -> member.profile().name())
+                .filter(NodeName::isUsable)
+                .orElse(config.node().name());
+    }
+
+    public Map<String, String> toFollow(Conninfo upstream) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        PostgresVersion version = new DataDirectory(config.server().dataDirectory()).version();
+        // PostgreSQL synchronizes logical slots over an ordinary connection to this database.
+        Conninfo streaming = version.synchronizesSlots()
+                ? forStreaming(upstream).with("dbname", upstream.database())
+                : forStreaming(upstream);
+        settings.put("primary_conninfo", streaming.formatForLibpq(version.major()));
+        settings.put("primary_slot_name", config.server().replication().slots() ? slot() : "");
+        return settings;
+    }
+
+    public static Map<String, String> withoutUpstream() {
+        return Map.of("primary_conninfo", "");
+    }
+
+    /// Uses a separate `application_name`, so that the upstream does not mistake the backup's WAL stream for a
+    /// standby.
+    public Conninfo forBackup(Conninfo upstream) {
+        return forStreaming(upstream).with("application_name", ChildNodes.BACKUP);
+    }
+
+    /// Returns the settings that a server needs while it is a standby. A point-in-time recovery (`restoring`) keeps
+    /// its own target timeline.
+    public Map<String, String> required(boolean restoring) {
+        Map<String, String> settings = new LinkedHashMap<>(ALWAYS);
+        settings.putAll(standbyOnly());
+        if (restoring) {
+            settings.remove("recovery_target_timeline");
+        }
+        return settings;
+    }
+
+    /// Returns the timeouts of a standby. A primary must not have them, because they also apply to its logical
+    /// subscriptions.
+    ///
+    /// A WAL receiver pings a silent upstream after half of `wal_receiver_timeout`. With that timeout set to the
+    /// lease, a standby always receives a message from an idle but healthy primary within one lease. Silence is
+    /// then meaningful when the standby is asked for its promise (rule F3), which it would not be with the default
+    /// of 60 s. The retry interval makes it notice WAL that arrives in `pg_wal` promptly.
+    public Map<String, String> standbyOnly() {
+        return Map.of(
+                "wal_retrieve_retry_interval",
+                "250ms",
+                "wal_receiver_timeout",
+                config.timing().lease().toMillis() + "ms");
+    }
+
+    /// Returns the apply delay for a streaming server. The setting persists across restarts.
+    public Map<String, String> delayed() {
+        return config.server()
+                .replication()
+                .applyDelay()
+                .map(delay -> Map.of(APPLY_DELAY, delay))
+                .orElse(Map.of());
+    }
+
+    /// Disables the apply delay for a fresh copy, which would otherwise not stream until the delay has passed. This
+    /// also clears a delay inherited from the source.
+    public static Map<String, String> undelayed() {
+        return Map.of(APPLY_DELAY, "0");
+    }
+
+    public String slot() {
+        return SlotPlan.nameFor(config.node().id());
+    }
+
+    private Conninfo withPassfile(Conninfo conninfo) {
+        return config.server()
+                .replication()
+                .passfile()
+                .map(file -> conninfo.with("passfile", file.toString()))
+                .orElse(conninfo);
+    }
+}

@@ -1,0 +1,252 @@
+package io.pgbaton.agent.slots;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.SlotCopyStep;
+import io.pgbaton.agent.health.LogicalSlotQuery;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ServerStatus;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.LocalSessions;
+import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.settings.InheritedSettingsRepair;
+import io.pgbaton.agent.settings.ReplicationSettings;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.PostgresVersion;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps copies of the primary's `failover_slots` on a PostgreSQL 16 standby, by executing [SlotCopyStep]s. It has a
+/// dedicated thread, because creating a slot waits for the primary.
+public final class LogicalSlotCopies implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogicalSlotCopies.class);
+    private static final long INTERVAL_MILLIS = 1_000;
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+    private static final long RETRY_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// A new slot waits until every transaction that is open on the primary has ended.
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
+
+    private final ServerContext server;
+    private final DecisionLogState decisions;
+    private final Sessions sessions;
+
+    /// A slot can be changed only from its own database, and a temporary slot lasts as long as its session.
+    private final Map<Conninfo, Connection> connections = new HashMap<>();
+
+    private final Set<String> verified = new HashSet<>();
+    private final Map<String, Long> failedAt = new HashMap<>();
+    private String lastFailure = "";
+
+    public LogicalSlotCopies(ServerContext server, DecisionLogState decisions) {
+        this.server = server;
+        this.decisions = decisions;
+        this.sessions = Sessions.of(server.config());
+    }
+
+    /// Returns the patterns of the slots that the agent copies. Other versions cannot do that or do it themselves.
+    static List<String> patterns(ServerContext server) {
+        PostgresVersion version = server.directory().version();
+        return version.decodesOnStandby() && !version.synchronizesSlots()
+                ? server.config().server().replication().failoverSlots()
+                : List.of();
+    }
+
+    @Override
+    public void run() {
+        boolean enabled =
+                !server.config().server().replication().failoverSlots().isEmpty();
+        while (enabled && !Thread.currentThread().isInterrupted()) {
+            try {
+                synchronize();
+            } catch (SQLException | IOException e) {
+                closeAll();
+                warn(ServerContext.oneLine(e));
+            }
+            Pause.millis(INTERVAL_MILLIS);
+        }
+        closeAll();
+    }
+
+    private void warn(String failure) {
+        if (!failure.equals(lastFailure)) {
+            lastFailure = failure;
+            LOG.warn("Failed to copy the primary's logical replication slots: {}", failure);
+        }
+    }
+
+    private void synchronize() throws SQLException, IOException {
+        Observation observation = server.observer().last();
+        ServerStatus status = observation.status();
+        Lsn replayed = status == null ? null : status.wal().replayed();
+        Optional<Conninfo> source = steadyPrimary(server, decisions);
+        List<String> patterns = patterns(server);
+        if (replayed == null || source.isEmpty() || patterns.isEmpty()) {
+            closeAll();
+            return;
+        }
+        Connection local = local(server.config().node().conninfo());
+        if (!SettingQuery.current(local, "hot_standby_feedback").equals("on")) {
+            warn("hot_standby_feedback is off, so the primary would invalidate the copies");
+            return;
+        }
+        Connection primary = connection(source.get(), () -> sessions.open(source.get(), QUERY_TIMEOUT));
+        // Copies are dropped if the primary lacks the slot, so the list must not come from a demoted server.
+        List<LogicalSlot> wanted = LogicalSlotQuery.run(primary, patterns);
+        if (!SettingQuery.current(primary, "in_hot_standby").equals("off")) {
+            return;
+        }
+        List<LogicalSlot> existing = LogicalSlotQuery.run(local, patterns);
+        verified.retainAll(existing.stream().map(LogicalSlot::name).toList());
+        failedAt.values().removeIf(time -> System.nanoTime() - time > RETRY_NANOS);
+        for (SlotCopyStep step : SlotCopyStep.plan(wanted, existing, replayed, verified)) {
+            String name = step.slot().name();
+            try {
+                if (!failedAt.containsKey(name)
+                        && steadyPrimary(server, decisions).equals(source)) {
+                    execute(step, source.get());
+                }
+            } catch (SQLException e) {
+                close(sessionOf(step));
+                failedAt.put(name, System.nanoTime());
+                warn(name + ": " + ServerContext.oneLine(e));
+            }
+        }
+    }
+
+    /// Returns the primary's connection string, if this node is streaming and no change of primary is in progress.
+    static Optional<Conninfo> steadyPrimary(ServerContext server, DecisionLogState decisions) throws IOException {
+        DecisionLog log = decisions.log();
+        Optional<NodeId> primary = log.otherPrimary();
+        return primary.isPresent()
+                        && log.view().phase() instanceof Phase.Steady
+                        && server.observer().last().streams()
+                ? Optional.of(new ReplicationSettings(server.config(), log::view).conninfoOf(log.view(), primary.get()))
+                : Optional.empty();
+    }
+
+    private void execute(SlotCopyStep step, Conninfo primary) throws SQLException {
+        LogicalSlot slot = step.slot();
+        Connection connection = local(sessionOf(step));
+        switch (step) {
+            case SlotCopyStep.Stage _ -> stage(connection, slot, primary);
+            case SlotCopyStep.Publish(LogicalSlot _, String name) -> {
+                call(connection, "pg_copy_logical_replication_slot(?::name, ?::name, false)", slot.name(), name);
+                verified.add(name);
+                drop(connection, slot);
+                close(sessionOf(step));
+                LOG.info("Logical replication slot {} is ready for a failover", name);
+            }
+            case SlotCopyStep.Advance(LogicalSlot _, Lsn to) -> {
+                call(connection, "pg_replication_slot_advance(?::name, ?::pg_lsn)", slot.name(), to.toString());
+                verified.add(slot.name());
+            }
+            case SlotCopyStep.Drop _ -> {
+                drop(connection, slot);
+                close(sessionOf(step));
+                LOG.info("Dropped the outdated copy {} of a logical replication slot", slot.name());
+            }
+        }
+    }
+
+    /// Each staged slot has a dedicated session, because an error drops all temporary slots of its session.
+    private Conninfo sessionOf(SlotCopyStep step) {
+        LogicalSlot slot = step.slot();
+        Conninfo shared = server.config().node().conninfo().with("dbname", slot.database());
+        if (step instanceof SlotCopyStep.Stage) {
+            return shared.with("application_name", SlotCopyStep.stagingName(slot.name()));
+        }
+        return slot.isStaged() ? shared.with("application_name", slot.name()) : shared;
+    }
+
+    private void stage(Connection connection, LogicalSlot slot, Conninfo primary) throws SQLException {
+        Thread snapshots = Thread.ofVirtual().start(() -> requestSnapshots(primary));
+        try {
+            call(
+                    connection,
+                    "pg_create_logical_replication_slot(?::name, ?::name, true)",
+                    SlotCopyStep.stagingName(slot.name()),
+                    slot.plugin());
+        } finally {
+            snapshots.interrupt();
+        }
+    }
+
+    /// A new slot needs a snapshot in the WAL. Without the privilege to request one, the primary writes it within
+    /// 15 s.
+    private void requestSnapshots(Conninfo primary) {
+        try (Connection connection = sessions.open(primary, QUERY_TIMEOUT)) {
+            while (!Thread.currentThread().isInterrupted()) {
+                call(connection, "pg_log_standby_snapshot()");
+                Pause.millis(INTERVAL_MILLIS / 2);
+            }
+        } catch (SQLException e) {
+            LOG.debug("Failed to request a snapshot from the primary: {}", ServerContext.oneLine(e));
+        }
+    }
+
+    static void drop(Connection connection, LogicalSlot slot) throws SQLException {
+        call(connection, "pg_drop_replication_slot(?::name)", slot.name());
+    }
+
+    private static void call(Connection connection, String function, String... arguments) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("SELECT pg_catalog." + function)) {
+            for (int i = 0; i < arguments.length; i++) {
+                statement.setString(i + 1, arguments[i]);
+            }
+            statement.execute();
+        }
+    }
+
+    private Connection local(Conninfo conninfo) throws SQLException {
+        return connection(conninfo, () -> {
+            Connection connection = new LocalSessions(conninfo, new ServerProcesses(server.directory()), sessions)
+                    .connect(STEP_TIMEOUT.plus(QUERY_TIMEOUT));
+            call(connection, "set_config('statement_timeout', ?, false)", Long.toString(STEP_TIMEOUT.toMillis()));
+            return connection;
+        });
+    }
+
+    private Connection connection(Conninfo key, InheritedSettingsRepair.SessionSupplier opener) throws SQLException {
+        Connection connection = connections.get(key);
+        if (connection == null || connection.isClosed()) {
+            connection = opener.borrow();
+            connections.put(key, connection);
+        }
+        return connection;
+    }
+
+    private void closeAll() {
+        List.copyOf(connections.keySet()).forEach(this::close);
+    }
+
+    private void close(Conninfo key) {
+        Connection connection = connections.remove(key);
+        if (connection != null) {
+            try {
+                connection.close();
+            } catch (SQLException _) {
+                // The connection is unusable either way.
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.pgbaton.agent.slots;
+
+import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.health.LogicalSlotQuery;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.settings.InheritedSettingsRepair;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the electable standbys in the primary's `synchronized_standby_slots`, so that no logical replication client
+/// receives changes that a failover could lose. Other entries of the setting are kept.
+public final class SynchronizedStandbySlots {
+
+    public static final String SETTING = "synchronized_standby_slots";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SynchronizedStandbySlots.class);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final ServerContext server;
+    private long checkedVersion;
+    private long checkedAt;
+
+    public SynchronizedStandbySlots(ServerContext server) {
+        this.server = server;
+    }
+
+    /// Does nothing during a change of primary, which must not wait for these queries.
+    public void updateIfDue(InheritedSettingsRepair.SessionSupplier session, ClusterView view)
+            throws SQLException, IOException {
+        if (view.version() != checkedVersion || System.nanoTime() - checkedAt > INTERVAL_NANOS) {
+            checkedVersion = view.version();
+            checkedAt = System.nanoTime();
+            if (isSupported() && view.phase() instanceof Phase.Steady) {
+                update(session.borrow(), view);
+            }
+        }
+    }
+
+    private boolean isSupported() {
+        return server.directory().version().synchronizesSlots();
+    }
+
+    /// Applies `view`. A standby that `view` promotes gets the primary's list.
+    public void update(Connection connection, ClusterView view) throws SQLException, IOException {
+        if (!isSupported()) {
+            return;
+        }
+        List<String> current = Stream.of(
+                        SettingQuery.current(connection, SETTING).split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+        boolean enabled =
+                SettingQuery.current(connection, "sync_replication_slots").equals("on")
+                        || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
+        // Logical replication would wait forever for a slot that no standby uses.
+        List<String> wanted = server.config().server().replication().slots()
+                ? SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled)
+                : current.stream().filter(slot -> !SlotPlan.isManaged(slot)).toList();
+        if (wanted.equals(current)) {
+            return;
+        }
+        // Some minor versions reject the setting if a slot does not exist.
+        for (String slot : wanted) {
+            if (SlotPlan.isManaged(slot)) {
+                UpstreamQuery.ensureSlot(connection, slot);
+            }
+        }
+        server.postgres().configure(connection, Map.of(SETTING, String.join(", ", wanted)));
+        LOG.info("Set {} to {}", SETTING, wanted);
+    }
+}

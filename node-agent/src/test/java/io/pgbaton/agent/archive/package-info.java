@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.archive;
+
+import org.jspecify.annotations.NullMarked;

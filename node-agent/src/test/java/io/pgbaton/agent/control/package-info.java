@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.control;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.move;
+
+import org.jspecify.annotations.NullMarked;

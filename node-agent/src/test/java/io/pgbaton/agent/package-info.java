@@ -1,5 +1,0 @@
-/// Tests of the node agent.
-@NullMarked
-package io.pgbaton.agent;
-
-import org.jspecify.annotations.NullMarked;

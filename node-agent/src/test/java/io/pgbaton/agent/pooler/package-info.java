@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.pooler;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.pgbaton.agent.warmup;
+
+import org.jspecify.annotations.NullMarked;
