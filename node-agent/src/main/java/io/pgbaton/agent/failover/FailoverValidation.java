@@ -5,7 +5,7 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.decide.ValidationCommand;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.VisibleNodes;
-import io.pgbaton.agent.postgres.Niceness;
+import io.pgbaton.agent.postgres.ChildProcesses;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -16,6 +16,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// Runs `failover_validation_command` to decide whether this node may be elected (rule F5). Once the command has
@@ -65,9 +66,8 @@ final class FailoverValidation {
     }
 
     private Verdict run(String command, Decision.Freeze election) throws IOException {
-        Process process = new ProcessBuilder(Niceness.atNormalPriority(List.of("sh", "-c", command)))
-                .redirectErrorStream(true)
-                .start();
+        Process process =
+                ChildProcesses.builder(List.of("sh", "-c", command), Map.of()).start();
         try {
             process.getOutputStream().close();
             AtomicReference<String> output = new AtomicReference<>("");
@@ -87,7 +87,7 @@ final class FailoverValidation {
             Thread.currentThread().interrupt();
             return new Verdict.Superseded();
         } finally {
-            killTree(process);
+            ChildProcesses.killTree(process);
         }
     }
 
@@ -98,12 +98,6 @@ final class FailoverValidation {
                 .openElection()
                 .filter(open -> open.term().equals(election.term()))
                 .isEmpty();
-    }
-
-    /// Kills the process and all its descendants.
-    private static void killTree(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
     }
 
     private String timeoutMessage() {

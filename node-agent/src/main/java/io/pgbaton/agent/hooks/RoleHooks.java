@@ -6,7 +6,7 @@ import io.pgbaton.agent.decide.RoleChange;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.postgres.Niceness;
+import io.pgbaton.agent.postgres.ChildProcesses;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.report.ServerState;
@@ -112,10 +112,7 @@ public final class RoleHooks {
             if (!process.isAlive()) {
                 return Optional.of("exited with status " + process.exitValue()).filter(_ -> process.exitValue() != 0);
             }
-            // The parent goes first, so that it cannot continue when a child ends.
-            List<ProcessHandle> children = process.descendants().toList();
-            process.destroyForcibly();
-            children.forEach(ProcessHandle::destroyForcibly);
+            ChildProcesses.killTree(process);
             return inTime
                     ? Optional.empty()
                     : Optional.of("timed out after " + config.hookTimeout().toSeconds() + " s");
@@ -129,25 +126,23 @@ public final class RoleHooks {
         List<String> command = new ArrayList<>(List.of("sh", "-c", config.hook() + " \"$@\"", "sh"));
         command.addAll(change.arguments(config.hookPrimaryName()));
         command.add(node.cluster().name());
+        Map<String, String> environment = Map.of(
+                "PGBATON_CLUSTER",
+                node.cluster().name(),
+                "PGBATON_NODE_NAME",
+                node.name(),
+                "PGBATON_ROLE",
+                change.word(),
+                "PGBATON_TERM",
+                change.term().toString());
         // A full disk must not keep the command from running.
-        ProcessBuilder builder = new ProcessBuilder(Niceness.atNormalPriority(command))
+        return ChildProcesses.builder(command, environment)
                 .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
                 .redirectOutput(
                         canWriteOutput()
                                 ? ProcessBuilder.Redirect.appendTo(output.toFile())
-                                : ProcessBuilder.Redirect.DISCARD);
-        builder.environment()
-                .putAll(Map.of(
-                        "PGBATON_CLUSTER",
-                        node.cluster().name(),
-                        "PGBATON_NODE_NAME",
-                        node.name(),
-                        "PGBATON_ROLE",
-                        change.word(),
-                        "PGBATON_TERM",
-                        change.term().toString()));
-        return builder.start();
+                                : ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private boolean canWriteOutput() {

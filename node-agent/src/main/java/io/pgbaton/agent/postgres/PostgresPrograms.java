@@ -125,10 +125,7 @@ public final class PostgresPrograms implements ServerStarter {
 
     /// Starts a program whose output includes its errors. The caller must stop it.
     public Process start(List<String> command) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(Niceness.atNormalPriority(resolve(command))).redirectErrorStream(true);
-        builder.environment().putAll(environment());
-        return builder.start();
+        return ChildProcesses.builder(resolve(command), environment()).start();
     }
 
     /// Returns why the program must be killed, or empty once it has exited.
