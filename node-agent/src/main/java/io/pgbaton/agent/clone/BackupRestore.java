@@ -5,7 +5,6 @@ import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres.Outcome;
 import io.pgbaton.agent.postgres.PostgresPrograms;
-import io.pgbaton.agent.postgres.ProgramLookup;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.contracts.id.SystemId;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /// Clones from a backup, using the tool that created it. The backup must belong to this cluster and be part of its
 /// timeline history.
@@ -43,7 +43,7 @@ record BackupRestore(
     static BackupRestore find(AgentConfig.Backups backups, Path dataDirectory, TargetLayout layout, Sources sources)
             throws IOException, SQLException {
         BackupTool tool = BackupTool.of(backups);
-        if (ProgramLookup.find(tool.program()).isEmpty()) {
+        if (findOnPath(tool.program()).isEmpty()) {
             throw new IOException(tool.program() + " is not installed on this host or is not in the agent's PATH:"
                     + " install it, or clone with --from pg_basebackup");
         }
@@ -76,7 +76,7 @@ record BackupRestore(
 
     private static String output(PostgresPrograms programs, List<String> command) throws IOException {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        PostgresPrograms.Result result = programs.run(ProgramLookup.resolve(command), QUERY_TIMEOUT, lines::add);
+        PostgresPrograms.Result result = programs.run(withFullPath(command), QUERY_TIMEOUT, lines::add);
         if (lines.isEmpty()) {
             throw new IOException(result.lastLine());
         }
@@ -123,7 +123,7 @@ record BackupRestore(
                         ? tool.verifyCommandLine(target.backup())
                         : Optional.empty();
         if (verification.isPresent()) {
-            PostgresPrograms.Result verified = programs.run(ProgramLookup.resolve(verification.get()), timeout);
+            PostgresPrograms.Result verified = programs.run(withFullPath(verification.get()), timeout);
             if (!verified.succeeded()) {
                 return Outcome.failed(name() + " failed verification: " + ToolOutput.reason(verified.output()));
             }
@@ -149,7 +149,7 @@ record BackupRestore(
         filled.add(restoreDirectory);
         try (CopyProgressMeter _ =
                 CopyProgressMeter.watch(filled, target.backup().bytes(), order.progress())) {
-            return programs.run(ProgramLookup.resolve(command), timeout);
+            return programs.run(withFullPath(command), timeout);
         }
     }
 
@@ -168,5 +168,21 @@ record BackupRestore(
     @Override
     public Map<String, String> catchUpSettings() {
         return Map.of("restore_command", tool.restoreCommand(target.dataDirectory()));
+    }
+
+    /// Finds third-party programs on `PATH`. `pg_bindir` does not apply to them.
+    private static Optional<Path> findOnPath(String program) {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .filter(directory -> directory.startsWith("/"))
+                .map(directory -> Path.of(directory, program))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+
+    /// Returns `command` with the program's full path.
+    private static List<String> withFullPath(List<String> command) {
+        List<String> full = new ArrayList<>(command);
+        findOnPath(command.getFirst()).ifPresent(path -> full.set(0, path.toString()));
+        return full;
     }
 }

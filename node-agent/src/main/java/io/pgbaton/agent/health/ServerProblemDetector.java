@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
@@ -18,6 +19,13 @@ public final class ServerProblemDetector {
     static final long DETACHED_MILLIS = 10_000;
     static final long STARTING_MILLIS = 10_000;
     static final long CANCELLED_MILLIS = 10_000;
+
+    /// Does not suggest `superuser_reserved_connections`, which leaves fewer connections for the agent's role
+    /// unless it is a superuser. The server's version may be unknown while the agent cannot connect.
+    private static final String NO_FREE_CONNECTION =
+            "Check which clients hold the connections, or raise max_connections."
+                    + " On PostgreSQL 16 and later, set reserved_connections and grant pg_use_reserved_connections to the"
+                    + " agent's role.";
 
     private final Sources sources;
     private final BooleanSupplier restoring;
@@ -168,11 +176,11 @@ public final class ServerProblemDetector {
                 ? new ServerProblem(
                         Reason.TOO_MANY_CONNECTIONS,
                         "PostgreSQL is running but has no free connection for the agent (" + rejection.reason() + "). "
-                                + AccessAdvice.NO_FREE_CONNECTION)
+                                + NO_FREE_CONNECTION)
                 : new ServerProblem(
                         Reason.AGENT_TURNED_AWAY,
                         "PostgreSQL is running but rejects the agent's connections (" + rejection.reason()
-                                + "). To fix this, " + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
+                                + "). To fix this, " + accessAdvice(rejection.sqlState(), rejection.reason()));
     }
 
     private static ServerProblem conninfoRejection(StatusProbe.Rejected rejection) {
@@ -180,7 +188,7 @@ public final class ServerProblemDetector {
                 Reason.AGENT_TURNED_AWAY,
                 "PostgreSQL accepts the agent's connections at the address in postmaster.pid, but connections through conninfo,"
                         + " which other nodes use, fail (" + rejection.reason() + "). To fix this, "
-                        + AccessAdvice.of(rejection.sqlState(), rejection.reason()));
+                        + accessAdvice(rejection.sqlState(), rejection.reason()));
     }
 
     /// Detects a primary that is read-only by default, typically a former read replica. The agent's own writes
@@ -249,5 +257,28 @@ public final class ServerProblemDetector {
 
     private static Optional<ServerProblem> problem(Reason reason, String details) {
         return Optional.of(new ServerProblem(reason, details));
+    }
+
+    /// Suggests a fix for a failed connection, based on its error.
+    private static String accessAdvice(String sqlState, String error) {
+        String message = error.toLowerCase(Locale.ROOT);
+        if (message.contains("a different server")) {
+            return "correct the host and port in conninfo, then reload the agent";
+        }
+        if (message.contains("does not resolve")) {
+            return "correct the host name in conninfo or in DNS";
+        }
+        if (message.contains("does not support tls")) {
+            return "give the server a certificate: pgbaton node enrol --postgres";
+        }
+        if (message.contains("certificat") || message.contains("ssl") || message.contains("pkix")) {
+            return "renew the certificate, or correct sslrootcert and sslmode in conninfo";
+        }
+        if (sqlState.startsWith("28") || sqlState.startsWith("08")) {
+            return "check pg_hba.conf, the role, the password, and the host and port in conninfo";
+        }
+        return sqlState.equals("42501")
+                ? "restore the role's privileges: pgbaton primary register --create-roles"
+                : "check what blocks the agent's sessions (\\drds, locks, the server log)";
     }
 }

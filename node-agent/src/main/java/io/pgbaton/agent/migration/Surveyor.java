@@ -7,8 +7,13 @@ import io.pgbaton.agent.migration.assess.AdoptionAssessment;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.migration.assess.SettingsTranslator;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.ShellWords;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -48,7 +53,7 @@ public final class Surveyor {
             }
             List<AdoptionFacts.Node> nodes =
                     RepmgrQuery.nodes(local).stream().map(this::inspect).toList();
-            return new AdoptionFacts(conf, nodes, ServerQuery.run(local, PostmasterOpts.read(conf)), access(local));
+            return new AdoptionFacts(conf, nodes, ServerQuery.run(local, startCommand(conf)), access(local));
         }
     }
 
@@ -95,5 +100,26 @@ public final class Surveyor {
         String line = String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given");
         int advice = line.indexOf(". Check that the hostname");
         return (advice < 0 ? line : line.substring(0, advice)).strip();
+    }
+
+    /// Reads the server's command line from `postmaster.opts` in the data directory named by repmgr.conf.
+    private static AdoptionFacts.StartCommand startCommand(RepmgrFile conf) {
+        Path file = Path.of(conf.get("data_directory").orElseThrow()).resolve("postmaster.opts");
+        try {
+            List<String> words = ShellWords.split(Files.readString(file));
+            return words.isEmpty()
+                    ? unknownCommand(file + " is empty")
+                    : new AdoptionFacts.StartCommand(words.getFirst(), words.subList(1, words.size()), null);
+        } catch (NoSuchFileException e) {
+            return unknownCommand(file + " does not exist");
+        } catch (AccessDeniedException e) {
+            return unknownCommand(file + " is not readable");
+        } catch (IOException e) {
+            return unknownCommand(file + ": " + e.getMessage());
+        }
+    }
+
+    private static AdoptionFacts.StartCommand unknownCommand(String problem) {
+        return new AdoptionFacts.StartCommand("", List.of(), problem);
     }
 }

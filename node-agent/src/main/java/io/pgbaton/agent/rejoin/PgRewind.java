@@ -11,11 +11,11 @@ import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.AbandonedWal;
 import io.pgbaton.agent.postgres.wal.CommonSegments;
-import io.pgbaton.agent.postgres.wal.RewindEffect;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.WorkProgress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class PgRewind {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration SOURCE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CONTROL_DATA_TIMEOUT = Duration.ofSeconds(10);
+    private static final String MIN_RECOVERY_TIMELINE = "Min recovery ending loc's timeline:";
     private static final Pattern COPIED = Pattern.compile("(\\d+)/(\\d+) kB");
 
     /// libpq's errors. The second is that of PostgreSQL 13.
@@ -87,16 +89,32 @@ final class PgRewind {
                         isSourceUnavailable(result) ? Effect.POSTPONED : Effect.FAILED,
                         "pg_rewind: " + result.lastLine().replaceFirst("^pg_rewind: ", ""));
             }
-            RewindEffect effects = new RewindEffect(programs, server.directory());
-            if (!effects.wasRewound()) {
+            // pg_rewind also succeeds when it finds nothing to do, which before PostgreSQL 16 is whenever both control
+            // files show the same timeline. Only a rewind writes a backup_label.
+            if (!Files.exists(server.directory().path().resolve("backup_label"))) {
                 return withoutRewind(divergence, result);
             }
-            if (!effects.recoversTo(target)) {
+            if (!recoversTo(target)) {
                 return new Result(Effect.FAILED, "pg_rewind did not rewind to timeline " + target);
             }
             common.restore();
             return new Result(Effect.REWOUND, result.lastLine());
         }
+    }
+
+    /// Whether recovery must reach `timeline`.
+    private boolean recoversTo(Timeline timeline) {
+        return programs.run(
+                        List.of(
+                                "pg_controldata",
+                                "-D",
+                                server.directory().path().toString()),
+                        CONTROL_DATA_TIMEOUT)
+                .output()
+                .lines()
+                .filter(line -> line.startsWith(MIN_RECOVERY_TIMELINE))
+                .anyMatch(line ->
+                        line.substring(MIN_RECOVERY_TIMELINE.length()).strip().equals(timeline.toString()));
     }
 
     /// If `pg_rewind` finds the fork and requires no rewind, the later WAL has not changed any data file. It is

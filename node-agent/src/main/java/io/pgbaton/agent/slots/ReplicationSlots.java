@@ -13,6 +13,7 @@ import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.postgres.UnloggedRelations;
 import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -131,7 +132,7 @@ public final class ReplicationSlots implements Runnable {
                 executeForEach(connection, plan.create(), CREATE, "Created");
                 executeForEach(connection, plan.drop(), DROP, "Dropped");
             } else if (status != null) {
-                List<String> obsolete = ObsoleteSlots.of(decisions.log().view(), existing, status.attached());
+                List<String> obsolete = obsoleteSlots(decisions.log().view(), existing, status.attached());
                 executeForEach(connection, obsolete, DROP, "Dropped");
             }
             dropSupersededSlots(connection);
@@ -256,5 +257,19 @@ public final class ReplicationSlots implements Runnable {
                 LOG.info("{} replication slot {}", verb, slot);
             }
         }
+    }
+
+    /// Finds the slots that are left over after `use_replication_slots` was disabled. They would retain WAL until
+    /// the disk is full.
+    ///
+    /// Returns the inactive slots of members that stream from this server without them. The slot of a disconnected
+    /// member is kept, because that member may still be configured to use it. `attached` has the entries
+    /// `application_name:state`.
+    private static List<String> obsoleteSlots(ClusterView view, List<SlotPlan.Slot> existing, List<String> attached) {
+        return view.members().stream()
+                .filter(member -> attached.contains(member.profile().name() + ":streaming"))
+                .map(member -> SlotPlan.nameFor(member.node()))
+                .filter(name -> existing.contains(new SlotPlan.Slot(name, false)))
+                .toList();
     }
 }

@@ -10,9 +10,13 @@ import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.failover.WalTailFetch;
+import io.pgbaton.agent.lease.HostClock;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseRules;
+import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.agent.lease.NodeStateStore;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.state.DecisionLogState;
@@ -32,6 +36,7 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -41,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
@@ -265,5 +271,74 @@ public final class FailoverWarmUp {
         System.gc();
         // pgbaton-aot stops a training run when it sees this log line.
         LoggerFactory.getLogger(FailoverWarmUp.class).debug("Startup complete");
+    }
+
+    /// A simulated host with a manual clock and storage that discards every write.
+    private static final class WarmUpHost implements HostClock, LeaseStore {
+
+        private long now = 1_000_000;
+
+        void advance(long millis) {
+            now += millis;
+        }
+
+        NodeStateStore stateStore() {
+            return new NodeStateStore() {
+                @Override
+                public NodeState read() {
+                    return NodeState.NEW;
+                }
+
+                @Override
+                public void write(NodeState state) {}
+            };
+        }
+
+        @Override
+        public String boot() {
+            return "rehearsal";
+        }
+
+        @Override
+        public long floor() {
+            return now;
+        }
+
+        @Override
+        public long ceiling() {
+            return now;
+        }
+
+        @Override
+        public Optional<String> read() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void write(LeaseRecord lease) {}
+
+        @Override
+        public void remove() {}
+
+        @Override
+        public void storeView(ClusterView view) {}
+
+        @Override
+        public Optional<ClusterView> storedView() {
+            return Optional.empty();
+        }
+
+        @Override
+        public void storePosition(PrimaryPosition position) {}
+
+        @Override
+        public Optional<PrimaryPosition> storedPosition() {
+            return Optional.empty();
+        }
+
+        @Override
+        public Term fencedByGuard() {
+            return Term.NONE;
+        }
     }
 }

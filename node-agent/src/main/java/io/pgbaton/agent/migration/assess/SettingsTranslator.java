@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// Derives the agent.conf settings from repmgr.conf, the node's row in `repmgr.nodes` and the server's startup
 /// options.
@@ -40,6 +41,8 @@ public final class SettingsTranslator {
             "log_level");
 
     private static final Set<String> WITNESS_SETTINGS = Set.of("node_id", "node_name", "location", "log_level");
+
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=,@%+-]+");
 
     private final AdoptionFacts facts;
     private final List<Setting> translated = new ArrayList<>();
@@ -106,7 +109,7 @@ public final class SettingsTranslator {
         // repmgr starts the server with these, so their -o options take precedence over the running server's.
         String started = configured.contains("-o ")
                 ? ""
-                : ServerOptions.format(facts.server().startCommand().options());
+                : toPgCtlOptions(facts.server().startCommand().options());
         String combined = (configured + " " + started).strip();
         if (!combined.isEmpty()) {
             add("pg_ctl_options", combined, started.isEmpty() ? FILE : "the running server");
@@ -123,5 +126,21 @@ public final class SettingsTranslator {
 
     private boolean needsServer(String name) {
         return facts.isWitness() && (used.contains(name) || UNCHANGED.contains(name));
+    }
+
+    /// Converts a server's startup options to `pg_ctl_options` for agent.conf. They may be the only place that
+    /// specifies the port or, as on Debian, `config_file`.
+    /// Returns an empty string if there are no options. Omits `-D`, which the agent supplies.
+    private static String toPgCtlOptions(List<String> options) {
+        List<String> words = new ArrayList<>();
+        for (int i = 0; i < options.size(); i++) {
+            String option = options.get(i);
+            if (option.equals("-D")) {
+                i++;
+            } else if (!option.startsWith("-D")) {
+                words.add(PLAIN.matcher(option).matches() ? option : "'" + option + "'");
+            }
+        }
+        return words.isEmpty() ? "" : "-o \"" + String.join(" ", words) + "\"";
     }
 }
