@@ -276,6 +276,7 @@ class GuardTest {
     }
 
     @Test
+    @Tag("features")
     void stopTerminatesAgentAndDisarmsWatchdog() {
         guard.start("dash");
         ProcessId agent = guard.awaitAgent();

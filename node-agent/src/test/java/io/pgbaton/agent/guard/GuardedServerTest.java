@@ -71,26 +71,27 @@ class GuardedServerTest {
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         becomePrimary(1);
         long postmaster = postmaster();
-        await("standby.signal back").until(() -> Files.exists(signal()));
+        eventually("standby.signal back").until(() -> Files.exists(signal()));
         guard.awaitPolls(6);
         assertThat(postmaster()).isEqualTo(postmaster);
         assertThat(guard.state().resolve("fenced")).doesNotExist();
     }
 
     @Test
+    @Tag("features")
     void killsAllProcessesAndStopsCommitsWhenLeaseExpires() throws InterruptedException {
         becomePrimary(4);
         SERVER.execute("CREATE TABLE IF NOT EXISTS t (n bigint)");
         AtomicLong acknowledged = new AtomicLong();
-        AtomicLong last = new AtomicLong();
+
         List<Thread> writers = Stream.generate(
-                        () -> Thread.ofPlatform().daemon().start(() -> write(acknowledged, last)))
+                        () -> Thread.ofPlatform().daemon().start(() -> write(acknowledged)))
                 .limit(4)
                 .toList();
         eventually("commits").until(() -> acknowledged.get() > 100);
 
         guard.lease(4, 1_500, 1_000);
-        long tearDown = System.nanoTime() + Duration.ofMillis(1_500).toNanos();
+
         guard.awaitFenced(4);
 
         assertThat(SERVER.processes().all()).isEmpty();
@@ -102,8 +103,7 @@ class GuardedServerTest {
             writer.join(Duration.ofSeconds(30));
             assertThat(writer.isAlive()).isFalse();
         }
-        System.out.printf(
-                "last commit %d ms before the end of the lease (margin 300 ms)%n", (tearDown - last.get()) / 1_000_000);
+
         startServer();
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
         assertThat(Long.parseLong(SERVER.query("SELECT count(*) FROM t"))).isGreaterThanOrEqualTo(acknowledgedThen);
@@ -287,12 +287,12 @@ class GuardedServerTest {
         assertThat(SERVER.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
     }
 
-    private static void write(AtomicLong acknowledged, AtomicLong last) {
+    private static void write(AtomicLong acknowledged) {
         try (Connection connection = DriverManager.getConnection(SERVER.jdbcUrl());
                 Statement statement = connection.createStatement()) {
             while (true) {
                 statement.execute("INSERT INTO t VALUES (1)");
-                last.set(System.nanoTime());
+
                 acknowledged.incrementAndGet();
             }
         } catch (SQLException e) {

@@ -126,7 +126,8 @@ final class TestGuard implements AutoCloseable {
     /// Starts a guard in `shell` and waits until it is polling.
     void start(String... shell) {
         launch(shell);
-        await("a guard that polls").atMost(TIMEOUT).until(() -> process().isPresent() && polls() > 1);
+        await("a guard that polls").atMost(TIMEOUT).until(() -> process().isPresent() && agent().isPresent());
+        awaitPolls(1);
     }
 
     Process launch(String... shell) {
@@ -192,9 +193,13 @@ final class TestGuard implements AutoCloseable {
         await("the guard to exit").atMost(TIMEOUT).until(() -> process().isEmpty());
     }
 
+    /// Waits for further polls, and wakes the guard to skip the pauses between them.
     void awaitPolls(int more) {
         long before = polls();
-        await(more + " polls").atMost(TIMEOUT).until(() -> polls() >= before + more);
+        await(more + " polls").atMost(TIMEOUT).until(() -> {
+            process().ifPresent(GuardProcess::wake);
+            return polls() >= before + more;
+        });
     }
 
     /// Returns everything that the guard has written to the watchdog.
