@@ -17,7 +17,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,16 +73,12 @@ class PasswordSecrecyTest {
         }
     }
 
-    static boolean supportsRequireAuth() {
-        return PostgresBinaries.find().majorVersion() >= 16;
-    }
-
+    /// libpq supports `require_auth` from version 16.
     @ParameterizedTest
-    @EnabledIf("supportsRequireAuth")
     @ValueSource(ints = {FakePostgresServer.CLEAR_TEXT, FakePostgresServer.MD5})
     void clientProgramsRefuseCleartextAndMd5Authentication(int method) throws IOException {
         try (FakePostgresServer server = new FakePostgresServer(method)) {
-            PostgresBinaries binaries = PostgresBinaries.find();
+            PostgresBinaries binaries = PostgresBinaries.assumeVersion(16);
             String connectionString = conninfo(server).formatForLibpq(binaries.majorVersion());
 
             ExternalCommand.Result result = ExternalCommand.tryToRun(
