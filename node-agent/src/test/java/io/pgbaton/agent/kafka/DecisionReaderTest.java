@@ -213,11 +213,11 @@ class DecisionReaderTest {
                             recorder,
                             Clock.systemUTC()));
             try {
-                await().atMost(Duration.ofMinutes(1)).until(() -> {
-                    int before = consumers.get();
-                    Thread.sleep(3_000);
-                    return before > 0 && consumers.get() == before;
-                });
+                AtomicInteger before = new AtomicInteger();
+                await("a constant number of consumers")
+                        .atMost(Duration.ofMinutes(1))
+                        .during(Duration.ofSeconds(3))
+                        .until(consumers::get, count -> count > 0 && before.getAndSet(count) == count);
                 KafkaTopics.createAll(empty, 1);
                 await().atMost(Duration.ofMinutes(1)).until(() -> recorder.caughtUp);
             } finally {

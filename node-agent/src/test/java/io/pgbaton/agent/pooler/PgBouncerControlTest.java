@@ -93,6 +93,7 @@ class PgBouncerControlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"running", "running with an open session", "restarted", "restarted after RELOAD"})
+    @Tag("features")
     void replacesDeadConnectionsAfterFailover(String agent) throws Exception {
         List<Future<Integer>> stuck = fillPoolsAndFreezeFirst();
 
@@ -237,6 +238,7 @@ class PgBouncerControlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"switchover", "switchover with agent restart", "restart in place"})
+    @Tag("features")
     void waitsForTransactionsButNotForSessions(String kind) throws Exception {
         NodeId target = kind.startsWith("switchover") ? N2 : N1;
         Phase.Switchover switchover = new Phase.Switchover(REQUEST, target);

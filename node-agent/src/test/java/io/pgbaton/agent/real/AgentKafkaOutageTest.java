@@ -10,7 +10,6 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -33,23 +32,14 @@ class AgentKafkaOutageTest {
             first.startAgent();
 
             // Rules V1 and V2: the agent cannot read its view, but still knows its followers.
-            Path lease = first.stateDirectory().resolve("lease");
-            String before = Files.readString(lease);
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> peerDeadline(Files.readString(lease)) > peerDeadline(before) + 13_000);
+            long before = first.leaseDeadline("peer");
+            assertThat(before).isPositive();
+            await().atMost(Duration.ofSeconds(60)).until(() -> first.leaseDeadline("peer") > before + 13_000);
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
             assertThat(first.log())
                     .contains("Resuming the lease of term 1")
                     .doesNotContain("Fencing this node up to term 1");
         }
-    }
-
-    private static long peerDeadline(String lease) {
-        return lease.lines()
-                .filter(line -> line.startsWith("peer="))
-                .mapToLong(line -> Long.parseLong(line.substring("peer=".length())))
-                .findFirst()
-                .orElseThrow();
     }
 
     @Test
@@ -61,23 +51,21 @@ class AgentKafkaOutageTest {
             broker.kill();
             TestNode early = cluster.node(2, "peer_listen = '0.0.0.0:" + FreePort.next() + "'", "insecure = yes");
             early.startAgent();
-            await().atMost(Duration.ofSeconds(60)).until(() -> early.log().contains("Waiting for Kafka at "));
+            early.awaitLogged("Waiting for Kafka at ");
             broker.start();
 
             TestNode first = cluster.primary(1);
             broker.kill();
             first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
             first.server.killPostmaster();
-            await().atMost(Duration.ofSeconds(60)).until(() -> first.log().contains("Fencing this node up to term 1"));
+            first.awaitLogged("Fencing this node up to term 1");
             broker.start();
 
             cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
-            assertThat(cluster.awaitEvent(1, EventKind.NODE_FENCED).outcome().successful())
+            assertThat(cluster.awaitEvent(1, EventKind.NODE_FENCED).successful())
                     .isTrue();
             cluster.awaitEvent(2, EventKind.AGENT_START);
-            assertThat(cluster.awaitEvent(2, EventKind.CONFIG_INSECURE)
-                            .outcome()
-                            .details())
+            assertThat(cluster.awaitEvent(2, EventKind.CONFIG_INSECURE).details())
                     .startsWith("This agent listens on 0.0.0.0:");
         }
     }

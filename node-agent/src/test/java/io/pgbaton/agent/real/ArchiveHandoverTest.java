@@ -9,7 +9,6 @@ import io.pgbaton.agent.real.TestArchive.Fault;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.ArchiveBacklog;
-import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.Signal;
@@ -24,13 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The archive stays complete and the archiver keeps running when the primary changes (rules A1, A2).
-@RealKafka
+@RealCluster
 class ArchiveHandoverTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
     @Tag("integration")
+    @Tag("features")
     void archivesBacklogAfterFailoverAndAfterSwitchoverWithHangingArchive(KafkaBroker broker) throws IOException {
         failOverAndSwitchBack(broker, PostgresBinaries.find());
     }
@@ -61,9 +61,7 @@ class ArchiveHandoverTest {
             first.server.execute("INSERT INTO t VALUES (3)");
             changes.promote(second, first, changes.crash(first));
             assertThat(rows(second)).isEqualTo("1,2,3");
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
-                            .outcome()
-                            .data())
+            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).data())
                     .hasEntrySatisfying("tail_bytes", bytes -> assertThat(bytes).isNotEqualTo("0"));
             archive.end(Fault.DOWN);
             archive.awaitArchived(second, List.of(streamed, fetched, "00000003.history"));
@@ -84,8 +82,7 @@ class ArchiveHandoverTest {
             archive.end(Fault.HANGING);
             archive.awaitArchived(first, List.of(blocked, last, "00000004.history"));
             changes.awaitCaughtUp(second, first);
-            assertThat(cluster.awaitEvent(2, EventKind.NODE_REJOIN).outcome().details())
-                    .contains("no rewind");
+            assertThat(cluster.awaitEvent(2, EventKind.NODE_REJOIN).details()).contains("no rewind");
             assertThat(cluster.events(1, EventKind.ARCHIVE_GAP)).isEmpty();
             assertThat(cluster.events(2, EventKind.ARCHIVE_GAP)).isEmpty();
         }
@@ -93,48 +90,44 @@ class ArchiveHandoverTest {
 
     @Test
     @Tag("integration")
-    void skipsTimelinesThatAnotherServerHasArchived(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            PrimaryChanges changes = new PrimaryChanges(cluster);
-            TestNode first = cluster.node(1);
-            TestArchive archive = startArchiving(cluster, first);
-            TestNode second = cluster.standby(2);
-            TestNode third = cluster.standby(3);
-            first.server.execute("INSERT INTO t VALUES (1)");
-            changes.awaitCaughtUp(second, first);
-            changes.awaitCaughtUp(third, first);
-            String foreign = Files.readString(archive.file("00000002.history")) + "2\t"
-                    + first.server.query("SELECT pg_current_wal_lsn()") + "\tbefore 2026-01-01 00:00:00+00\n";
-            archive.add("00000003.history", foreign.getBytes(US_ASCII));
-            first.refuseStandbys();
-            first.server.execute("INSERT INTO t VALUES (2)");
-            ArchiveBacklog backlog = changes.crash(first);
+    void skipsTimelinesThatAnotherServerHasArchived(TestCluster cluster) throws IOException {
+        PrimaryChanges changes = new PrimaryChanges(cluster);
+        TestNode first = cluster.node(1);
+        TestArchive archive = startArchiving(cluster, first);
+        TestNode second = cluster.standby(2);
+        TestNode third = cluster.standby(3);
+        first.server.execute("INSERT INTO t VALUES (1)");
+        changes.awaitCaughtUp(second, first);
+        changes.awaitCaughtUp(third, first);
+        String foreign = Files.readString(archive.file("00000002.history")) + "2\t"
+                + first.server.query("SELECT pg_current_wal_lsn()") + "\tbefore 2026-01-01 00:00:00+00\n";
+        archive.add("00000003.history", foreign.getBytes(US_ASCII));
+        first.refuseStandbys();
+        first.server.execute("INSERT INTO t VALUES (2)");
+        ArchiveBacklog backlog = changes.crash(first);
 
-            abandonPromotion(cluster, third);
-            assertThat(wal(third, "00000003.history")).doesNotExist();
-            changes.promote(second, null, backlog);
+        abandonPromotion(cluster, third);
+        assertThat(wal(third, "00000003.history")).doesNotExist();
+        changes.promote(second, null, backlog);
 
-            String segment = fillSegment(second, 3);
-            assertThat(segment).startsWith("00000004");
-            archive.awaitArchived(second, List.of("00000004.history", segment));
-            assertThat(second.server.query("SELECT failed_count FROM pg_stat_archiver"))
-                    .isEqualTo("0");
-            assertThat(wal(second, "00000003.history")).hasContent(foreign);
-            for (TestNode standby : List.of(first, third)) {
-                changes.awaitCaughtUp(standby, second);
-                assertThat(rows(standby)).isEqualTo("1,3");
-            }
-            assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome().details())
-                    .contains("rewound: ");
+        String segment = fillSegment(second, 3);
+        assertThat(segment).startsWith("00000004");
+        archive.awaitArchived(second, List.of("00000004.history", segment));
+        assertThat(second.server.query("SELECT failed_count FROM pg_stat_archiver"))
+                .isEqualTo("0");
+        assertThat(wal(second, "00000003.history")).hasContent(foreign);
+        for (TestNode standby : List.of(first, third)) {
+            changes.awaitCaughtUp(standby, second);
+            assertThat(rows(standby)).isEqualTo("1,3");
         }
+        assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).details()).contains("rewound: ");
     }
 
     /// The startup process is suspended, so the promotion cannot complete before a newer election supersedes
     /// it.
     private static void abandonPromotion(TestCluster cluster, TestNode candidate) {
-        Term next = new PrimaryChanges(cluster).freeze(candidate);
-        Signal.STOP.sendTo(Long.parseLong(
-                candidate.server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'")));
+        Term next = cluster.freeze(candidate);
+        Signal.STOP.sendTo(candidate.pidOf("startup"));
         cluster.choose(candidate.id.value(), null);
         await("pg_promote")
                 .atMost(TIMEOUT)
@@ -149,62 +142,57 @@ class ArchiveHandoverTest {
 
     @Test
     @Tag("integration")
-    void skipsDuplicatesButNotSegmentsThatFailInOutage(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            PrimaryChanges changes = new PrimaryChanges(cluster);
-            TestNode first = cluster.node(1);
-            TestArchive archive = startArchiving(cluster, first);
-            TestNode second = cluster.standby(2);
-            archive.start(Fault.FULL);
-            String missing = fillSegment(first, 1);
-            String identical = fillSegment(first, 2);
-            String truncated = fillSegment(first, 3);
-            String unarchived = fillSegment(first, 4);
-            first.server.execute("INSERT INTO t VALUES (5)");
-            changes.awaitCaughtUp(second, first);
-            ArchiveBacklog backlog = changes.crash(first);
-            first.killAgent();
-            first.server.killAll();
-            Files.delete(wal(second, missing));
-            archive.add(identical, Files.readAllBytes(wal(first, identical)));
-            archive.add(truncated, new byte[100]);
+    void skipsDuplicatesButNotSegmentsThatFailInOutage(TestCluster cluster) throws IOException {
+        PrimaryChanges changes = new PrimaryChanges(cluster);
+        TestNode first = cluster.node(1);
+        TestArchive archive = startArchiving(cluster, first);
+        TestNode second = cluster.standby(2);
+        archive.start(Fault.FULL);
+        String missing = fillSegment(first, 1);
+        String identical = fillSegment(first, 2);
+        String truncated = fillSegment(first, 3);
+        String unarchived = fillSegment(first, 4);
+        first.server.execute("INSERT INTO t VALUES (5)");
+        changes.awaitCaughtUp(second, first);
+        ArchiveBacklog backlog = changes.crash(first);
+        first.killHost();
+        Files.delete(wal(second, missing));
+        archive.add(identical, Files.readAllBytes(wal(first, identical)));
+        archive.add(truncated, new byte[100]);
 
-            changes.promote(second, null, backlog);
+        changes.promote(second, null, backlog);
 
-            assertThat(cluster.awaitEvent(2, EventKind.ARCHIVE_GAP).outcome().details())
-                    .contains("segments " + missing + " to " + missing);
-            await("the segments to be deferred")
-                    .atMost(TIMEOUT)
-                    .until(() -> Files.exists(wal(second, "archive_status/" + unarchived + ".deferred")));
-            second.replaceAgent();
-            archive.end(Fault.FULL);
-            archive.awaitArchived(second, List.of(unarchived));
-            await("the second event")
-                    .atMost(TIMEOUT)
-                    .until(() -> cluster.events(2, EventKind.ARCHIVE_GAP).size() > 1);
-            archive.awaitArchived(second, List.of(fillSegment(second, 6)));
-            assertThat(cluster.events(2, EventKind.ARCHIVE_GAP))
-                    .hasSize(2)
-                    .last()
-                    .satisfies(event -> assertThat(event.outcome().details()).contains("rejects " + truncated));
-        }
+        assertThat(cluster.awaitEvent(2, EventKind.ARCHIVE_GAP).details())
+                .contains("segments " + missing + " to " + missing);
+        await("the segments to be deferred")
+                .atMost(TIMEOUT)
+                .until(() -> Files.exists(wal(second, "archive_status/" + unarchived + ".deferred")));
+        second.replaceAgent();
+        archive.end(Fault.FULL);
+        archive.awaitArchived(second, List.of(unarchived));
+        await("the second event")
+                .atMost(TIMEOUT)
+                .until(() -> cluster.events(2, EventKind.ARCHIVE_GAP).size() > 1);
+        archive.awaitArchived(second, List.of(fillSegment(second, 6)));
+        assertThat(cluster.events(2, EventKind.ARCHIVE_GAP))
+                .hasSize(2)
+                .last()
+                .satisfies(event -> assertThat(event.outcome().details()).contains("rejects " + truncated));
     }
 
     @Test
     @Tag("long")
-    void primaryWithoutStandbysDoesNotWaitForHangingArchive(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode only = cluster.node(1);
-            TestArchive archive = startArchiving(cluster, only);
-            archive.start(Fault.HANGING);
-            fillSegment(only, 1);
-            archive.awaitBlockedCommand();
+    void primaryWithoutStandbysDoesNotWaitForHangingArchive(TestCluster cluster) throws IOException {
+        TestNode only = cluster.node(1);
+        TestArchive archive = startArchiving(cluster, only);
+        archive.start(Fault.HANGING);
+        fillSegment(only, 1);
+        archive.awaitBlockedCommand();
 
-            assertThat(new PrimaryChanges(cluster).stop(only)).isNotNull();
+        assertThat(new PrimaryChanges(cluster).stop(only)).isNotNull();
 
-            assertThat(only.log()).contains("not waiting for the archiver");
-            archive.end(Fault.HANGING);
-        }
+        assertThat(only.log()).contains("not waiting for the archiver");
+        archive.end(Fault.HANGING);
     }
 
     /// Starts the first primary, which is on timeline 2, with an empty table `t`.

@@ -1,29 +1,22 @@
 package io.pgbaton.agent.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A primary that serves its open sessions while a lock on `pg_authid` blocks every login and every query of
 /// `pg_stat_activity`. A `VACUUM FULL` that waits for an open transaction can cause this.
-@RealKafka
+@RealCluster
 @Tag("long")
 class BlockedLoginsTest {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// Several times as long as the timeouts of these nodes.
     private static final String LONG_SLEEP = "SELECT pg_sleep(10)";
@@ -35,33 +28,25 @@ class BlockedLoginsTest {
             "(query LIKE '%pg_logical_emit_message%' OR query LIKE '%wait_event = ''SyncRep''%')";
 
     @Test
-    void blockedStatusQueryDoesNotCountAsHang(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1, "write_timeout = 2s");
-            staysPrimaryWhileLocked(cluster, node, LONG_SLEEP);
-        }
+    void blockedStatusQueryDoesNotCountAsHang(TestCluster cluster) throws Exception {
+        TestNode node = cluster.primary(1, "write_timeout = 2s");
+        staysPrimaryWhileLocked(cluster, node, LONG_SLEEP);
     }
 
     @Test
-    void writablePrimaryIsNotHungWhileLoginsAreBlocked(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1, "write_timeout = 2s");
-            // the status probe cannot reconnect, so only the write probe's session is left
-            staysPrimaryWhileLocked(
-                    cluster,
-                    node,
-                    "SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS + " AND NOT " + IS_WRITE_PROBE,
-                    LONG_SLEEP);
-        }
+    void writablePrimaryIsNotHungWhileLoginsAreBlocked(TestCluster cluster) throws Exception {
+        TestNode node = cluster.primary(1, "write_timeout = 2s");
+        // the status probe cannot reconnect, so only the write probe's session is left
+        staysPrimaryWhileLocked(
+                cluster,
+                node,
+                "SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS + " AND NOT " + IS_WRITE_PROBE,
+                LONG_SLEEP);
     }
 
     private static void staysPrimaryWhileLocked(TestCluster cluster, TestNode node, String... meanwhile)
             throws SQLException, IOException {
-        await("the write probe's session")
-                .atMost(TIMEOUT)
-                .until(() -> node.server
-                        .query("SELECT count(*)" + AGENT_SESSIONS + " AND " + IS_WRITE_PROBE)
-                        .equals("1"));
+        node.awaitValue("SELECT count(*)" + AGENT_SESSIONS + " AND " + IS_WRITE_PROBE, "1");
         long postmaster = node.postmasterPid();
         try (Connection client = DriverManager.getConnection(node.server.jdbcUrl());
                 Statement statement = client.createStatement()) {
@@ -72,7 +57,7 @@ class BlockedLoginsTest {
             }
             client.commit();
         }
-        cluster.await(1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() != null);
+        cluster.await(1, TestCluster::isObservedPrimary);
         assertThat(node.postmasterPid()).isEqualTo(postmaster);
         assertThat(cluster.last(1).standing().fenced()).isEqualTo(Term.NONE);
         assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();

@@ -1,31 +1,25 @@
 package io.pgbaton.agent.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.migration.assess.RequiredPrivilege;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class BlockedReplayTest {
 
@@ -33,40 +27,34 @@ class BlockedReplayTest {
 
     /// With `max_standby_streaming_delay = -1`, replay waits for a conflicting query indefinitely.
     @Test
-    void reportsQueryThatBlocksReplayAndTerminatesItOnPromotion(KafkaBroker broker) throws SQLException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            first.server.execute("CREATE TABLE t AS SELECT generate_series(1, " + ROWS + ") AS n");
-            second.server.execute("ALTER SYSTEM SET max_standby_streaming_delay = -1");
-            second.server.execute("SELECT pg_reload_conf()");
-            awaitRows(second, ROWS);
-            try (Connection report = DriverManager.getConnection(second.server.jdbcUrl());
-                    Statement statement = report.createStatement()) {
-                report.setAutoCommit(false);
-                report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-                statement.executeQuery("SELECT count(*) FROM t").close();
-                first.server.execute("DELETE FROM t WHERE n > 500");
-                first.server.execute("VACUUM t");
-                first.server.execute("INSERT INTO t SELECT generate_series(2001, 2500)");
-                Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(heartbeat)).contains("a query needs rows");
-                first.server.killPostmaster();
-                cluster.await(1, beat -> beat.releases(new Term(1)));
+    void reportsQueryThatBlocksReplayAndTerminatesItOnPromotion(TestCluster cluster) throws SQLException {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        first.server.execute("CREATE TABLE t AS SELECT generate_series(1, " + ROWS + ") AS n");
+        second.set("max_standby_streaming_delay = -1");
+        second.awaitValue("SELECT count(*) FROM t", Integer.toString(ROWS));
+        try (Connection report = DriverManager.getConnection(second.server.jdbcUrl());
+                Statement statement = report.createStatement()) {
+            report.setAutoCommit(false);
+            report.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            statement.executeQuery("SELECT count(*) FROM t").close();
+            first.server.execute("DELETE FROM t WHERE n > 500");
+            first.server.execute("VACUUM t");
+            first.server.execute("INSERT INTO t SELECT generate_series(2001, 2500)");
+            Heartbeat heartbeat = cluster.await(2, beat -> TestCluster.replayBlocker(beat) != null);
+            assertThat(TestCluster.replayBlocker(heartbeat)).contains("a query needs rows");
+            cluster.crashPostmaster(first);
 
-                List<FreezeAnswer> answers = cluster.freeze(true, 1);
-                FreezeAnswer.Position end =
-                        Objects.requireNonNull(answers.getFirst().position());
-                assertThat(end.replayBlockedBy()).contains("a query needs rows");
-                assertThat(end.leftToReplay()).isPositive();
-                cluster.promote(2, first);
-            }
-            assertThat(second.server.query("SELECT count(*) FROM t")).isEqualTo("1000");
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
-                            .outcome()
-                            .details())
-                    .contains("terminated 1 sessions that blocked replay");
+            List<FreezeAnswer> answers = cluster.freeze(true, 1);
+            FreezeAnswer.Position end =
+                    Objects.requireNonNull(answers.getFirst().position());
+            assertThat(end.replayBlockedBy()).contains("a query needs rows");
+            assertThat(end.leftToReplay()).isPositive();
+            cluster.promote(2, first);
         }
+        assertThat(second.server.query("SELECT count(*) FROM t")).isEqualTo("1000");
+        assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).details())
+                .contains("terminated 1 sessions that blocked replay");
     }
 
     static boolean hasGrantsForParameters() {
@@ -76,42 +64,36 @@ class BlockedReplayTest {
     /// Even `pg_signal_backend` would not allow terminating a superuser's session.
     @Test
     @EnabledIf("hasGrantsForParameters")
-    void terminatesBlockingSuperuserSessionWithoutSignalPrivilege(KafkaBroker broker) throws SQLException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            first.server.execute("CREATE ROLE baton LOGIN REPLICATION");
-            EnumSet.allOf(RequiredPrivilege.class).stream()
-                    .map(right -> right.grantTo("baton"))
-                    .filter(grant -> !grant.contains("pg_signal_backend"))
-                    .forEach(first.server::execute);
-            first.server.execute("CREATE TABLE t AS SELECT generate_series(1, " + ROWS + ") AS n");
-            TestNode second = cluster.standby(2, "conninfo = '@conninfo user=baton'");
-            second.server.execute("ALTER SYSTEM SET max_standby_streaming_delay = -1");
-            second.server.execute("SELECT pg_reload_conf()");
-            awaitRows(second, ROWS);
-            try (Connection report = DriverManager.getConnection(second.server.jdbcUrl());
-                    Statement statement = report.createStatement()) {
-                report.setAutoCommit(false);
-                statement.executeQuery("SELECT count(*) FROM t").close();
-                String holder = pid(statement);
-                first.server.execute("ALTER TABLE t ADD COLUMN m integer");
-                first.server.execute("INSERT INTO t VALUES (2001, 1)");
-                Heartbeat heartbeat = cluster.await(2, beat -> blocked(beat) != null);
-                assertThat(blocked(heartbeat))
-                        .isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
-                first.server.killPostmaster();
-                cluster.await(1, beat -> beat.releases(new Term(1)));
+    void terminatesBlockingSuperuserSessionWithoutSignalPrivilege(TestCluster cluster) throws SQLException {
+        TestNode first = cluster.primary(1);
+        first.server.execute("CREATE ROLE baton LOGIN REPLICATION");
+        EnumSet.allOf(RequiredPrivilege.class).stream()
+                .map(right -> right.grantTo("baton"))
+                .filter(grant -> !grant.contains("pg_signal_backend"))
+                .forEach(first.server::execute);
+        first.server.execute("CREATE TABLE t AS SELECT generate_series(1, " + ROWS + ") AS n");
+        TestNode second = cluster.standby(2, "conninfo = '@conninfo user=baton'");
+        second.set("max_standby_streaming_delay = -1");
+        second.awaitValue("SELECT count(*) FROM t", Integer.toString(ROWS));
+        try (Connection report = DriverManager.getConnection(second.server.jdbcUrl());
+                Statement statement = report.createStatement()) {
+            report.setAutoCommit(false);
+            statement.executeQuery("SELECT count(*) FROM t").close();
+            String holder = pid(statement);
+            first.server.execute("ALTER TABLE t ADD COLUMN m integer");
+            first.server.execute("INSERT INTO t VALUES (2001, 1)");
+            Heartbeat heartbeat = cluster.await(2, beat -> TestCluster.replayBlocker(beat) != null);
+            assertThat(TestCluster.replayBlocker(heartbeat))
+                    .isEqualTo("a session holds a lock that replay needs (pid " + holder + ")");
+            cluster.crashPostmaster(first);
 
-                cluster.freeze(true, 1);
-                cluster.promote(2, first);
-            }
-            assertThat(second.server.query("SELECT sum(m) FROM t")).isEqualTo("1");
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
-                            .outcome()
-                            .details())
-                    .contains("terminated 1 sessions that blocked replay");
-            assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
+            cluster.freeze(true, 1);
+            cluster.promote(2, first);
         }
+        assertThat(second.server.query("SELECT sum(m) FROM t")).isEqualTo("1");
+        assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).details())
+                .contains("terminated 1 sessions that blocked replay");
+        assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
     }
 
     private static String pid(Statement statement) throws SQLException {
@@ -119,16 +101,5 @@ class BlockedReplayTest {
             row.next();
             return row.getString(1);
         }
-    }
-
-    private static @Nullable String blocked(Heartbeat beat) {
-        Heartbeat.Replication replication = beat.server().replication();
-        return replication == null ? null : replication.replayBlockedBy();
-    }
-
-    private static void awaitRows(TestNode node, int rows) {
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptions()
-                .until(() -> node.server.query("SELECT count(*) FROM t").equals(Integer.toString(rows)));
     }
 }

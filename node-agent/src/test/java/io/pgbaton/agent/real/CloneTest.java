@@ -3,13 +3,10 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
@@ -25,7 +22,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class CloneTest {
 
@@ -38,193 +35,149 @@ class CloneTest {
     private static final long HEARTBEATS_WHILE_DETACHED = 60;
 
     @Test
-    void partialCloneOfKilledAgentCannotStartAndIsRedone(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            cluster.primary(1);
-            TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
-            Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
-            ProcessHandle first = copying(copy, 5);
+    void partialCloneOfKilledAgentCannotStartAndIsRedone(TestCluster cluster) throws Exception {
+        cluster.primary(1);
+        TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
+        Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
+        ProcessHandle first = copying(copy, 5);
 
-            // a stopped process is certain to outlive its agent
-            Signal.STOP.sendTo(first.pid());
-            node.killAgent();
-            assertThat(first.isAlive()).isTrue();
-            assertThat(startManually(node, copy)).containsAnyOf(STARTUP_ERRORS);
-            assertThat(startManually(node, node.server.dataDirectory())).contains("could not access directory");
+        // a stopped process is certain to outlive its agent
+        Signal.STOP.sendTo(first.pid());
+        node.killAgent();
+        assertThat(first.isAlive()).isTrue();
+        assertThat(startManually(node, copy)).containsAnyOf(STARTUP_ERRORS);
+        assertThat(startManually(node, node.server.dataDirectory())).contains("could not access directory");
 
-            node.startAgent();
-            cluster.await(2, TestCluster::streams);
-            assertThat(first.isAlive()).isFalse();
-            assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
-            assertThat(copy).doesNotExist();
-            assertThat(node.server.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
-        }
+        node.startAgent();
+        cluster.await(2, TestCluster::streams);
+        assertThat(first.isAlive()).isFalse();
+        assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
+        assertThat(copy).doesNotExist();
+        assertThat(node.server.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
     }
 
     @Test
     @Tag("long")
-    void retriesKilledBaseBackup(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            cluster.primary(1);
-            TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
-            Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
+    void retriesKilledBaseBackup(TestCluster cluster) throws Exception {
+        cluster.primary(1);
+        TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
+        Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
 
-            cluster.await(2, CloneTest::isHalfWay);
-            copying(copy, 5).destroyForcibly();
+        cluster.await(2, CloneTest::isHalfWay);
+        copying(copy, 5).destroyForcibly();
 
-            Heartbeat beat = cluster.await(2, TestCluster::streams);
-            assertThat(beat.server().copying()).isNull();
-            assertThat(node.log()).contains("Failed to clone from node 1, will retry: pg_basebackup: ");
-            assertThat(copy).doesNotExist();
-        }
+        Heartbeat beat = cluster.await(2, TestCluster::streams);
+        assertThat(beat.server().copying()).isNull();
+        assertThat(node.log()).contains("Failed to clone from node 1, will retry: pg_basebackup: ");
+        assertThat(copy).doesNotExist();
     }
 
     /// Simulates a data directory that is a mount point and cannot be renamed.
     @Test
     @Tag("long")
-    void clonesInPlaceIfDirectoryCannotBeRenamed(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            cluster.primary(1);
-            TestNode node = cluster.node(2, RATE_LIMIT);
-            Path data = fixedDirectory(node);
-            requestClone(cluster, node);
-            ProcessHandle first = copying(data.resolve("pgbaton-clone"), 5);
+    void clonesInPlaceIfDirectoryCannotBeRenamed(TestCluster cluster) throws Exception {
+        cluster.primary(1);
+        TestNode node = cluster.node(2, RATE_LIMIT);
+        Path data = fixedDirectory(node);
+        cluster.startClone(node, CloneOptions.NONE);
+        ProcessHandle first = copying(data.resolve("pgbaton-clone"), 5);
 
-            node.killAgent();
-            assertThat(startManually(node, data)).contains("postgresql.conf");
-            assertThat(startManually(node, data.resolve("pgbaton-clone"))).containsAnyOf(STARTUP_ERRORS);
+        node.killAgent();
+        assertThat(startManually(node, data)).contains("postgresql.conf");
+        assertThat(startManually(node, data.resolve("pgbaton-clone"))).containsAnyOf(STARTUP_ERRORS);
 
-            node.startAgent();
-            cluster.await(2, TestCluster::streams);
-            assertThat(first.isAlive()).isFalse();
-            assertThat(data.resolve("pgbaton-clone")).doesNotExist();
-            assertThat(data.resolve("pgbaton-replaced")).doesNotExist();
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
-                    .isEqualTo("rwx------");
-            assertThat(Files.isSymbolicLink(node.server.dataDirectory())).isTrue();
-        }
+        node.startAgent();
+        cluster.await(2, TestCluster::streams);
+        assertThat(first.isAlive()).isFalse();
+        assertThat(data.resolve("pgbaton-clone")).doesNotExist();
+        assertThat(data.resolve("pgbaton-replaced")).doesNotExist();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
+                .isEqualTo("rwx------");
+        assertThat(Files.isSymbolicLink(node.server.dataDirectory())).isTrue();
     }
 
     @Test
     @Tag("long")
-    void appliesTablespaceMappingAfterInterruptedClone(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            Path sourceLocation = directory(primary, "space");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
-            primary.server.execute(
-                    "CREATE TABLE t TABLESPACE space AS SELECT n, repeat('x', 400) AS filler FROM generate_series(1, 20000) n");
-            TestNode node = cluster.node(2);
-            Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
-            node.configure(RATE_LIMIT, "tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
-            requestClone(cluster, node);
-            copying(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"), targetLocation, 2);
+    void appliesTablespaceMappingAfterInterruptedClone(TestCluster cluster) throws Exception {
+        TestNode primary = cluster.primary(1);
+        Path sourceLocation = primary.createDirectory("space");
+        primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
+        primary.server.execute(
+                "CREATE TABLE t TABLESPACE space AS SELECT n, repeat('x', 400) AS filler FROM generate_series(1, 20000) n");
+        TestNode node = cluster.node(2);
+        Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
+        node.configure(RATE_LIMIT, "tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
+        cluster.startClone(node, CloneOptions.NONE);
+        copying(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"), targetLocation, 2);
 
-            node.killAgent();
-            node.startAgent();
+        node.killAgent();
+        node.startAgent();
 
-            cluster.await(2, TestCluster::streams);
-            assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("20000");
-            assertThat(node.server.query(
-                            "SELECT pg_tablespace_location(oid) FROM pg_tablespace WHERE spcname = 'space'"))
-                    .isEqualTo(targetLocation.toString());
-        }
+        cluster.await(2, TestCluster::streams);
+        assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("20000");
+        assertThat(node.server.query("SELECT pg_tablespace_location(oid) FROM pg_tablespace WHERE spcname = 'space'"))
+                .isEqualTo(targetLocation.toString());
     }
 
     @Test
-    void verifiesCloneAndCopiesExternalConfigurationFiles(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primaryWithExternalHbaFile(1);
-            primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+    @Tag("features")
+    void verifiesCloneAndCopiesExternalConfigurationFiles(TestCluster cluster) throws Exception {
+        TestNode primary = cluster.primaryWithExternalHbaFile(1);
+        primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
-            TestNode node = cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0");
-            node.startAgent();
-            cluster.await(2, beat -> beat.server().state() == ServerState.NO_DATA);
-            cluster.decide(new Decision.Clone(
-                    cluster.id,
-                    cluster.version(),
-                    cluster.view().term(),
-                    node.id,
-                    primary.id,
-                    new CloneOptions(true, true, CloneOptions.ExternalFiles.PGDATA),
-                    null));
-            cluster.await(2, TestCluster::streams);
+        TestNode node = cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0");
+        cluster.startClone(node, new CloneOptions(true, true, CloneOptions.ExternalFiles.PGDATA));
+        cluster.await(2, TestCluster::streams);
 
-            assertThat(node.server.dataDirectory().resolve("pg_hba.conf"))
-                    .hasSameTextualContentAs(
-                            primary.server.dataDirectory().resolveSibling("etc").resolve("pg_hba.conf"));
-            assertThat(node.server.query("SHOW hba_file"))
-                    .isEqualTo(
-                            node.server.dataDirectory().resolve("pg_hba.conf").toString());
-            awaitDelayedRow(primary, node);
-            assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
-        }
+        assertThat(node.server.dataDirectory().resolve("pg_hba.conf"))
+                .hasSameTextualContentAs(
+                        primary.server.dataDirectory().resolveSibling("etc").resolve("pg_hba.conf"));
+        assertThat(node.server.query("SHOW hba_file"))
+                .isEqualTo(node.server.dataDirectory().resolve("pg_hba.conf").toString());
+        awaitDelayedRow(primary, node);
+        assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
     }
 
     /// The copy is as large as the primary and would leave no disk space for the next attempt.
     @Test
     @Tag("long")
-    void removesCloneThatCannotBeCompleted(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primaryWithExternalHbaFile(1);
-            Path etc = primary.server.dataDirectory().resolveSibling("etc");
-            Files.setPosixFilePermissions(etc, PosixFilePermissions.fromString("r-xr-xr-x"));
-            TestNode node = cluster.node(2);
-            node.startAgent();
-            cluster.await(2, beat -> beat.server().state() == ServerState.NO_DATA);
-            cluster.decide(new Decision.Clone(
-                    cluster.id,
-                    cluster.version(),
-                    cluster.view().term(),
-                    node.id,
-                    primary.id,
-                    new CloneOptions(true, false, CloneOptions.ExternalFiles.SAMEPATH),
-                    null));
+    void removesCloneThatCannotBeCompleted(TestCluster cluster) throws Exception {
+        TestNode primary = cluster.primaryWithExternalHbaFile(1);
+        Path etc = primary.server.dataDirectory().resolveSibling("etc");
+        Files.setPosixFilePermissions(etc, PosixFilePermissions.fromString("r-xr-xr-x"));
+        TestNode node = cluster.node(2);
+        cluster.startClone(node, new CloneOptions(true, false, CloneOptions.ExternalFiles.SAMEPATH));
 
-            await("the failure")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> node.log().contains("cannot write " + etc.resolve("pg_hba.conf")));
-            await("no copy")
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> !Files.exists(node.server.dataDirectory().resolveSibling("data.pgbaton-clone")));
-        }
+        node.awaitLogged("cannot write " + etc.resolve("pg_hba.conf"));
+        await("no copy")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> !Files.exists(node.server.dataDirectory().resolveSibling("data.pgbaton-clone")));
     }
 
     /// PostgreSQL starts the WAL receiver only after it has replayed the local WAL, which takes as long as the
     /// delay.
     @Test
     @Tag("long")
-    void leavesRestartedDelayedStandbyAlone(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
-            TestNode node =
-                    cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0", "standby_follow_timeout = 3");
-            requestClone(cluster, node);
-            cluster.await(2, TestCluster::streams);
-            awaitDelayedRow(primary, node);
+    void leavesRestartedDelayedStandbyAlone(TestCluster cluster) throws Exception {
+        TestNode primary = cluster.primary(1);
+        primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+        TestNode node = cluster.node(2, "recovery_min_apply_delay = 1h", "priority = 0", "standby_follow_timeout = 3");
+        cluster.startClone(node, CloneOptions.NONE);
+        cluster.await(2, TestCluster::streams);
+        awaitDelayedRow(primary, node);
 
-            node.server.killAll();
-            Heartbeat detached = cluster.await(2, CloneTest::runsDetached);
-            cluster.await(
-                    2,
-                    beat -> runsDetached(beat)
-                            && beat.beat().sequence() > detached.beat().sequence() + HEARTBEATS_WHILE_DETACHED);
+        node.server.killAll();
+        Heartbeat detached = cluster.await(2, CloneTest::runsDetached);
+        cluster.await(
+                2,
+                beat -> runsDetached(beat)
+                        && beat.beat().sequence() > detached.beat().sequence() + HEARTBEATS_WHILE_DETACHED);
 
-            assertThat(node.log()).doesNotContain("streaming did not start within");
-            assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
-            node.server.execute("ALTER SYSTEM SET recovery_min_apply_delay = 0");
-            node.server.execute("SELECT pg_reload_conf()");
-            cluster.await(2, TestCluster::streams);
-            assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("2");
-        }
-    }
-
-    private static Path directory(TestNode node, String name) throws IOException {
-        Path directory = node.server.dataDirectory().resolveSibling(name);
-        Files.createDirectories(directory);
-        OsUser.forServers().own(directory);
-        return directory;
+        assertThat(node.log()).doesNotContain("streaming did not start within");
+        assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1");
+        node.set("recovery_min_apply_delay = 0");
+        cluster.await(2, TestCluster::streams);
+        assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("2");
     }
 
     private static void awaitDelayedRow(TestNode primary, TestNode node) {
@@ -252,19 +205,8 @@ class CloneTest {
 
     private static TestNode nodeWithRequestedClone(TestCluster cluster, int number, String... settings) {
         TestNode node = cluster.node(number, settings);
-        requestClone(cluster, node);
+        cluster.startClone(node, CloneOptions.NONE);
         return node;
-    }
-
-    private static void requestClone(TestCluster cluster, TestNode node) {
-        node.startAgent();
-        cluster.await(node.id.value(), beat -> beat.server().state() == ServerState.NO_DATA);
-        cluster.decide(new Decision.Clone(
-                cluster.id,
-                cluster.version(),
-                cluster.view().term(),
-                node.id,
-                cluster.view().primary().orElseThrow()));
     }
 
     /// Makes the data directory a symlink to a directory whose parent the server's user cannot write to.

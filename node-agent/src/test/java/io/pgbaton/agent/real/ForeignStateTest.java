@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The owner of the state directory can change the node's promises and hold its lock.
+@Tag("integration")
 class ForeignStateTest {
 
     private final OsUser user = OsUser.forServers();

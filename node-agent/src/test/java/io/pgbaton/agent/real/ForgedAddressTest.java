@@ -11,11 +11,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -34,20 +30,14 @@ class ForgedAddressTest {
                 FakePostgresServer server = new FakePostgresServer(FakePostgresServer.CLEAR_TEXT)) {
             cluster.primary(1);
             TestNode standby = cluster.node(2);
-            Path passfile =
-                    Files.writeString(standby.configurationFile().resolveSibling("passfile"), "*:*:*:*:secret\n");
-            Files.setPosixFilePermissions(passfile, PosixFilePermissions.fromString("rw-------"));
-            OsUser.forServers().own(passfile);
-            standby.configure("passfile = '" + passfile + "'");
+            standby.usePasswords("*:*:*:*:secret\n");
             cluster.join(standby);
 
             forge(cluster, 1, "host=127.0.0.1 port=" + server.port() + " options='\\'\nfsync = off\n#' user=evil");
             await().atMost(TIMEOUT).until(() -> server.passwordRequests() > 0);
             forge(cluster, 2, "host=127.0.0.1 port=abc");
-            await().atMost(TIMEOUT).until(() -> standby.log().contains("has no valid host and port"));
-            long sequence = cluster.last(2).beat().sequence();
-
-            cluster.await(2, beat -> beat.beat().sequence() > sequence + 3);
+            standby.awaitLogged("has no valid host and port");
+            cluster.awaitHeartbeats(2, 3);
             assertThat(server.received()).isEmpty();
             assertThat(standby.server.dataDirectory().resolve("postgresql.auto.conf"))
                     .content()

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The write probe commits only when it has a reason to suspect a stall.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class IdlePrimaryTest {
 
@@ -37,22 +35,20 @@ class IdlePrimaryTest {
         END $$""";
 
     @Test
-    void commitsOnlyToConfirmSuspectedStall(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1, "write_timeout = 3s");
+    void commitsOnlyToConfirmSuspectedStall(TestCluster cluster) throws IOException {
+        TestNode node = cluster.primary(1, "write_timeout = 3s");
 
-            Path obstacle = node.server.dataDirectory().resolve("pg_wal/pgsql_tmp_pgbaton_probe");
-            String idle = awaitNoTransactions(node);
-            await().atMost(TIMEOUT).until(() -> obstacle.toFile().mkdir());
-            await("a test commit").atMost(TIMEOUT).until(() -> node.server.query(NEXT_XID), xid -> !xid.equals(idle));
-            Files.delete(obstacle);
-            assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
+        Path obstacle = node.server.dataDirectory().resolve("pg_wal/pgsql_tmp_pgbaton_probe");
+        String idle = awaitNoTransactions(node);
+        await().atMost(TIMEOUT).until(() -> obstacle.toFile().mkdir());
+        await("a test commit").atMost(TIMEOUT).until(() -> node.server.query(NEXT_XID), xid -> !xid.equals(idle));
+        Files.delete(obstacle);
+        assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
 
-            blockWalWrites(node);
-            cluster.await(1, beat -> beat.releases(new Term(1)));
-            assertThat(cluster.awaitEvent(1, EventKind.SERVER_DOWN).outcome().data())
-                    .containsEntry("reason", Reason.STORAGE_STALLED.name());
-        }
+        blockWalWrites(node);
+        cluster.await(1, beat -> beat.releases(new Term(1)));
+        assertThat(cluster.awaitEvent(1, EventKind.SERVER_DOWN).data())
+                .containsEntry("reason", Reason.STORAGE_STALLED.name());
     }
 
     /// Waits for a period of several probes in which no transaction ID is consumed.

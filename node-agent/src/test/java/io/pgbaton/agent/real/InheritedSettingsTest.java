@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Recovery settings that a restore left in a server's configuration. They matter because the agent always starts
 /// the server as a standby.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class InheritedSettingsTest {
 
@@ -28,62 +26,42 @@ class InheritedSettingsTest {
     private static final String COUNT = "SELECT count(*) FROM t";
 
     @Test
-    void restartedPrimaryKeepsItsLastCommits(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            Path archive = foreignArchive(first);
-            first.server.execute("CREATE TABLE t AS SELECT generate_series(1, 1000) AS n");
+    void restartedPrimaryKeepsItsLastCommits(TestCluster cluster) throws IOException {
+        TestNode first = cluster.primary(1);
+        Path archive = foreignArchive(first);
+        first.server.execute("CREATE TABLE t AS SELECT generate_series(1, 1000) AS n");
 
-            // a running agent overrides the setting immediately, so that a manual start is safe too
-            first.server.execute("ALTER SYSTEM SET recovery_target_xid = '700'");
-            awaitOverruledEvents(cluster, "recovery_target_xid");
-            assertThat(autoConf(first)).contains("recovery_target_xid = ''");
+        // a running agent overrides the setting immediately, so that a manual start is safe too
+        first.server.execute("ALTER SYSTEM SET recovery_target_xid = '700'");
+        awaitOverruledEvents(cluster, "recovery_target_xid");
+        assertThat(autoConf(first)).contains("recovery_target_xid = ''");
 
-            first.killAgent();
-            first.server.execute("ALTER SYSTEM SET recovery_target_time = '2020-01-01'");
-            first.server.execute("ALTER SYSTEM SET recovery_target_action = 'promote'");
-            first.server.execute("ALTER SYSTEM SET restore_command = 'cp " + archive + "/%f %p'");
-            first.server.execute("ALTER SYSTEM SET hot_standby = 'off'");
-            Files.writeString(
-                    first.server.dataDirectory().resolve("postgresql.conf"),
-                    "\nrecovery_target_name = 'before the restore'\nrecovery_target_timeline = 'current'\n",
-                    StandardOpenOption.APPEND);
-            first.server.killAll();
-            first.startAgent();
-            cluster.await(1, beat -> beat.releases(new Term(1)));
-            cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
-            cluster.freeze(true, 1);
-            cluster.promote(1, null);
-            assertThat(first.server.query(COUNT)).isEqualTo("1000");
-            assertThat(first.server.query("SHOW restore_command"))
-                    .endsWith("cp " + archive + "/%f %p")
-                    .startsWith("case %f");
-            assertThat(first.server.query("SHOW recovery_target_name")).isEmpty();
-            awaitOverruledEvents(cluster, "recovery_target_time", "restore_command", "hot_standby");
+        first.killAgent();
+        first.server.execute("ALTER SYSTEM SET recovery_target_time = '2020-01-01'");
+        first.server.execute("ALTER SYSTEM SET recovery_target_action = 'promote'");
+        first.server.execute("ALTER SYSTEM SET restore_command = 'cp " + archive + "/%f %p'");
+        first.server.execute("ALTER SYSTEM SET hot_standby = 'off'");
+        Files.writeString(
+                first.server.dataDirectory().resolve("postgresql.conf"),
+                "\nrecovery_target_name = 'before the restore'\nrecovery_target_timeline = 'current'\n",
+                StandardOpenOption.APPEND);
+        first.server.killAll();
+        first.startAgent();
+        cluster.await(1, beat -> beat.releases(new Term(1)));
+        cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
+        cluster.freeze(true, 1);
+        cluster.promote(1, null);
+        assertThat(first.server.query(COUNT)).isEqualTo("1000");
+        assertThat(first.server.query("SHOW restore_command"))
+                .endsWith("cp " + archive + "/%f %p")
+                .startsWith("case %f");
+        assertThat(first.server.query("SHOW recovery_target_name")).isEmpty();
+        awaitOverruledEvents(cluster, "recovery_target_time", "restore_command", "hot_standby");
 
-            // a clone inherits none of these settings and has all rows
-            TestNode second = cluster.standby(2);
-            assertThat(second.server.query("SHOW recovery_target_name")).isEmpty();
-            assertThat(second.server.query(COUNT)).isEqualTo("1000");
-        }
-    }
-
-    @Test
-    void followsRestoreCommandInPostgresqlConf(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1);
-            Path conf = node.server.dataDirectory().resolve("postgresql.conf");
-            String original = Files.readString(conf);
-            for (String command : List.of("cp /first/%f %p", "cp \"/it's second/%f\" %p", "")) {
-                Files.writeString(conf, original + "\nrestore_command = '" + command.replace("'", "''") + "'\n");
-                node.server.execute("SELECT pg_reload_conf()");
-                String expected = command.isEmpty()
-                        ? ""
-                        : "case %f in *.history) exit 1;; esac; : from postgresql.conf; " + command;
-                await().atMost(TIMEOUT).until(() -> node.server.query("SHOW restore_command"), expected::equals);
-            }
-            assertThat(autoConf(node)).doesNotContain("restore_command");
-        }
+        // a clone inherits none of these settings and has all rows
+        TestNode second = cluster.standby(2);
+        assertThat(second.server.query("SHOW recovery_target_name")).isEmpty();
+        assertThat(second.server.query(COUNT)).isEqualTo("1000");
     }
 
     private static void awaitOverruledEvents(TestCluster cluster, String... settings) {

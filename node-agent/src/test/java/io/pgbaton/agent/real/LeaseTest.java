@@ -3,13 +3,14 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.agent.state.ProcUptime;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
+import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.Closeable;
@@ -21,11 +22,13 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A primary accepts writes only while its lease is valid.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class LeaseTest {
 
@@ -34,7 +37,8 @@ class LeaseTest {
     private static final String[] SETTINGS = {"lease = 6s", "cluster_secret = 'a secret of one test'"};
 
     @Test
-    void peersRenewLeaseWithoutKafkaAndLeaseExpiresWithoutBoth() {
+    @Tag("features")
+    void peersRenewLeaseWithoutKafkaAndLeaseExpiresWithoutBoth() throws IOException {
         try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("lease-kafka"));
                 TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, SETTINGS);
@@ -54,11 +58,11 @@ class LeaseTest {
 
     /// Rule V1.
     private static void assertPrimaryWritesWithoutKafka(KafkaBroker broker, TestNode first) {
-        String started = first.server.query("SELECT pg_postmaster_start_time()");
+        String started = first.startTime();
         broker.kill();
         await().atMost(TIMEOUT).during(LEASE.multipliedBy(2).plusMillis(500)).until(() -> {
             first.server.execute("INSERT INTO t VALUES (1)");
-            return first.server.query("SELECT pg_postmaster_start_time()").equals(started);
+            return first.startTime().equals(started);
         });
         assertThat(first.get("/primary").statusCode()).isEqualTo(200);
         assertThat(first.get("/api/v1/node").body()).containsPattern("\"held\":true,\"busMillis\":0,");
@@ -68,23 +72,36 @@ class LeaseTest {
     private static void assertKafkaRouteResumesWithClaim(KafkaBroker broker, TestNode first) {
         broker.start();
         awaitNodeStatus(first, "\"busMillis\":[1-9]");
-        await().atMost(TIMEOUT)
-                .until(() -> first.log().contains("The Kafka route for renewing the lease of term 1 is available"));
+        first.awaitLogged("The Kafka route for renewing the lease of term 1 is available");
     }
 
     /// Rule L3.
     private static void assertServerStopsWithinLeaseWithoutKafkaAndPeers(
-            KafkaBroker broker, TestNode first, TestNode second) {
-        first.server.execute("CREATE TABLE last (at timestamptz)");
+            KafkaBroker broker, TestNode first, TestNode second) throws IOException {
         second.killAgent();
         broker.kill();
-        long cut = System.nanoTime();
-        await().atMost(TIMEOUT)
+        ProcUptime clock = new ProcUptime();
+        long cut = clock.ceiling();
+        LongAccumulator deadline = new LongAccumulator(Math::max, first.leaseDeadline("bus"));
+        AtomicLong lastWrite = new AtomicLong();
+        await("a failed write")
+                .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
-                .ignoreExceptions()
-                .until(() -> first.server.processes().all().isEmpty());
-        assertThat(Duration.ofNanos(System.nanoTime() - cut)).isLessThan(LEASE);
-        await().atMost(TIMEOUT).until(() -> first.log().contains("the lease of term 1 expires in "));
+                .until(() -> {
+                    deadline.accumulate(Math.max(first.leaseDeadline("bus"), first.leaseDeadline("peer")));
+                    long sent = clock.floor();
+                    try {
+                        first.server.execute("INSERT INTO t VALUES (2)");
+                        lastWrite.set(sent);
+                        return false;
+                    } catch (FleetException _) {
+                        return true;
+                    }
+                });
+
+        assertThat(deadline.get()).isLessThanOrEqualTo(cut + LEASE.toMillis());
+        assertThat(lastWrite).hasValueLessThan(deadline.get());
+        first.awaitLogged("the lease of term 1 expires in ");
         await().atMost(TIMEOUT).until(() -> first.get("/primary").statusCode() == 503);
         await().atMost(TIMEOUT)
                 .until(() -> Files.notExists(first.stateDirectory().resolve("lease")));
@@ -99,7 +116,7 @@ class LeaseTest {
         cluster.await(1, beat -> beat.releases(new Term(1)) && beat.servesAs(Role.STANDBY));
         cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(1), first.id, null));
         cluster.sendUnknown();
-        await().atMost(TIMEOUT).until(() -> first.log().contains("unknown type \"teleport\""));
+        first.awaitLogged("unknown type \"teleport\"");
         await().atMost(TIMEOUT)
                 .during(Duration.ofSeconds(1))
                 .until(() -> first.server.query("SELECT pg_is_in_recovery()").equals("t"));
@@ -110,27 +127,24 @@ class LeaseTest {
     }
 
     @Test
-    void f10LivePrimaryTakesNewTermWithoutInterruption(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            cluster.standby(2);
-            awaitNodeStatus(first, "\"peerMillis\":[1-9]");
-            String started = first.server.query("SELECT pg_postmaster_start_time()");
-            Term next = cluster.openElection(false);
-            await().atMost(TIMEOUT).until(() -> !cluster.alive(next).isEmpty());
+    void f10LivePrimaryTakesNewTermWithoutInterruption(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        cluster.standby(2);
+        awaitNodeStatus(first, "\"peerMillis\":[1-9]");
+        String started = first.startTime();
+        Term next = cluster.openElection(false);
+        await().atMost(TIMEOUT).until(() -> !cluster.alive(next).isEmpty());
 
-            cluster.promote(1, null);
-            awaitNodeStatus(
-                    first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
-            assertThat(first.server.query("SELECT pg_postmaster_start_time()")).isEqualTo(started);
-            assertThat(first.server.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
-            assertThat(cluster.promises(next)).isEmpty();
-            assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
-            // the lease holder does not claim again
-            assertThat(cluster.decisions())
-                    .noneMatch(decision -> decision instanceof Decision.Claim claim
-                            && claim.term().equals(next));
-        }
+        cluster.promote(1, null);
+        awaitNodeStatus(first, "\"lease\":\\{\"term\":2,\"held\":true,\"busMillis\":[1-9]\\d*,\"peerMillis\":[1-9]");
+        assertThat(first.startTime()).isEqualTo(started);
+        assertThat(first.server.query("SELECT pg_is_in_recovery()")).isEqualTo("f");
+        assertThat(cluster.promises(next)).isEmpty();
+        assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
+        // the lease holder does not claim again
+        assertThat(cluster.decisions())
+                .noneMatch(decision ->
+                        decision instanceof Decision.Claim claim && claim.term().equals(next));
     }
 
     @Test
@@ -139,8 +153,7 @@ class LeaseTest {
                 ServerSocket unresponsive = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             TestNode first = cluster.primary(1);
             TestNode second = cluster.standby(2);
-            first.killAgent();
-            first.server.killAll();
+            first.killHost();
             cluster.freeze(true, 1);
 
             // the promotion waits for the WAL tail from a host that does not respond

@@ -1,7 +1,6 @@
 package io.pgbaton.agent.real;
 
 import static io.pgbaton.agent.real.PublishingCluster.TIMEOUT;
-import static io.pgbaton.agent.real.PublishingCluster.awaitValue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,13 +59,14 @@ class LogicalFailoverTest {
 
             nodes.subscriber.server.execute("DROP SUBSCRIPTION " + Subscriber.SLOT);
             for (int number = 1; number <= 3; number++) {
-                awaitValue(nodes.node(number), "SELECT count(*) FROM pg_replication_slots WHERE plugin <> ''", "0");
+                nodes.node(number).awaitValue("SELECT count(*) FROM pg_replication_slots WHERE plugin <> ''", "0");
             }
         }
     }
 
     /// The checks share one cluster, which runs with `allow_alter_system = off`.
     @Test
+    @Tag("features")
     void postgres18SynchronizesSlot(KafkaBroker broker) throws Exception {
         try (PublishingCluster nodes = new PublishingCluster(broker, 18)) {
             nodes.start();
@@ -91,10 +91,10 @@ class LogicalFailoverTest {
     private static void awaitSettings(TestNode primary, String synchronizedSlots, TestNode standby) {
         String timeouts = "SELECT current_setting('wal_receiver_timeout') || ' '"
                 + " || current_setting('wal_retrieve_retry_interval')";
-        awaitValue(primary, timeouts, "1min 200ms");
-        awaitValue(standby, timeouts, "3s 250ms");
-        awaitValue(primary, SYNCHRONIZED, synchronizedSlots);
-        awaitValue(standby, SYNCHRONIZED, "");
+        primary.awaitValue(timeouts, "1min 200ms");
+        standby.awaitValue(timeouts, "3s 250ms");
+        primary.awaitValue(SYNCHRONIZED, synchronizedSlots);
+        standby.awaitValue(SYNCHRONIZED, "");
     }
 
     /// A WAL sender that waits for its client prevents the shutdown checkpoint, until the agent gives up and kills
@@ -105,7 +105,7 @@ class LogicalFailoverTest {
         long worker = Long.parseLong(nodes.subscriber.server.query("SELECT pid FROM pg_stat_subscription"));
         Signal.STOP.sendTo(worker);
         nodes.subscriber.insertLargeRows();
-        awaitValue(old, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'WalSenderWriteData'", "1");
+        old.awaitValue("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'WalSenderWriteData'", "1");
         int logged = Files.readString(log).length();
 
         nodes.switchOver();
@@ -120,20 +120,20 @@ class LogicalFailoverTest {
         TestNode next = nodes.candidate();
         old.killAgent();
         old.server.pause();
-        awaitValue(next, "SELECT wait_event ILIKE 'libpqwalreceiver%'" + SYNC_WORKER, "t");
+        next.awaitValue("SELECT wait_event ILIKE 'libpqwalreceiver%'" + SYNC_WORKER, "t");
 
         nodes.freezeStandbys();
         // Some minor versions wait for this worker indefinitely during a promotion.
-        awaitValue(next, "SELECT count(*)" + SYNC_WORKER, "0");
+        next.awaitValue("SELECT count(*)" + SYNC_WORKER, "0");
         nodes.cluster.promote(next.id.value(), null);
         nodes.subscriber.writeTo(next);
         old.server.killAll();
 
         // The subscriber waits for the lost node until the view marks it as not electable.
-        awaitValue(next, SYNCHRONIZED, "repmgr_slot_1, repmgr_slot_2");
+        next.awaitValue(SYNCHRONIZED, "repmgr_slot_1, repmgr_slot_2");
         nodes.cluster.unelectable.add(old.id);
         nodes.publishView();
-        awaitValue(next, SYNCHRONIZED, "repmgr_slot_1");
+        next.awaitValue(SYNCHRONIZED, "repmgr_slot_1");
         nodes.subscriber.awaitNewRows();
     }
 
@@ -152,8 +152,7 @@ class LogicalFailoverTest {
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.readiness(standby).map(Readiness::promotionBlocker))
                         .contains(blocker));
-        nodes.primary().killAgent();
-        nodes.primary().server.killAll();
+        nodes.primary().killHost();
 
         assertThat(nodes.cluster.freeze(true, 1))
                 .extracting(answer -> List.of(answer.node(), String.valueOf(answer.refused())))

@@ -23,20 +23,36 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// A running agent detects that the decision log has lost its view, and offers the stored one (rule O6).
 @Tag("integration")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostLogTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int PARTITIONS = 4;
 
+    private final Path directory = TestDirectories.temporary("lost-log");
+    private final KafkaBroker broker = KafkaBroker.startIn(directory);
+
+    @BeforeEach
+    void startBrokerIfDown() {
+        broker.start();
+    }
+
+    @AfterAll
+    void removeBroker() {
+        broker.close();
+    }
+
     @Test
     void standalonePrimaryOffersViewWhenDecisionLogHasExpired() throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("lost-log"));
-                TestCluster cluster = new TestCluster(broker);
+        try (TestCluster cluster = new TestCluster(broker);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
             cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Lease(30_000, List.of(), true, 0));
             TestNode primary = cluster.primary(1, "lease = 12s");
@@ -59,14 +75,12 @@ class LostLogTest {
 
     @Test
     void detectsNewDecisionLogThatIsLongerThanOldOne() {
-        Path directory = TestDirectories.temporary("lost-log");
-        try (KafkaBroker broker = KafkaBroker.startIn(directory);
-                TestCluster cluster = new TestCluster(broker)) {
+        try (TestCluster cluster = new TestCluster(broker)) {
             TestNode primary = cluster.primary(1, "lease = 12s");
-            await().atMost(TIMEOUT).until(() -> primary.log().contains("Topic pgbaton.decisions has ID"));
+            primary.awaitLogged("Topic pgbaton.decisions has ID");
             broker.kill();
             TestDirectories.delete(directory);
-            await().atMost(TIMEOUT).until(() -> primary.log().contains("Failed to send heartbeats"));
+            primary.awaitLogged("Failed to send heartbeats");
 
             // the new log is filled on another port, where the agent cannot see it
             KafkaBroker hidden = new KafkaBroker(BrokerSettings.single(directory, FreePort.next(), FreePort.next()));
@@ -83,7 +97,7 @@ class LostLogTest {
             }
             broker.start();
 
-            await().atMost(TIMEOUT).until(() -> primary.log().contains("Offering the stored view"));
+            primary.awaitLogged("Offering the stored view");
         }
     }
 }

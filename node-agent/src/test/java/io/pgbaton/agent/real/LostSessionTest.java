@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.Signal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class LostSessionTest {
 
@@ -24,37 +22,46 @@ class LostSessionTest {
 
     /// Terminating the agent's sessions during a promotion does not mean that the server has failed.
     @Test
-    void promotionSurvivesLossOfRequestingSession(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(new Term(1)));
-            cluster.freeze(true, 1);
-            // while stopped, the startup process replays nothing and does not see the promotion request
-            long startup = Long.parseLong(
-                    second.server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup'"));
-            Signal.STOP.sendTo(startup);
-            long postmaster = second.postmasterPid();
-            cluster.choose(2, null);
-            Path promoteFile = second.server.dataDirectory().resolve("promote");
-            await("pg_promote").atMost(TIMEOUT).until(() -> Files.exists(promoteFile));
+    void failoverSurvivesPausedReplayAndLossOfRequestingSession(TestCluster cluster) throws Exception {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        freezeWithPausedReplay(cluster, first, second);
+        second.server.execute("SELECT pg_wal_replay_resume()");
+        cluster.crashPostmaster(first);
+        // while stopped, the startup process replays nothing and does not see the promotion request
+        long startup = second.pidOf("startup");
+        Signal.STOP.sendTo(startup);
+        long postmaster = second.postmasterPid();
+        cluster.choose(2, null);
+        Path promoteFile = second.server.dataDirectory().resolve("promote");
+        await("pg_promote").atMost(TIMEOUT).until(() -> Files.exists(promoteFile));
 
-            String now = second.server.query("SELECT clock_timestamp()");
-            second.server.execute("SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS);
-            await("new sessions")
-                    .atMost(TIMEOUT)
-                    .until(() -> !second.server
-                            .query("SELECT count(*)" + AGENT_SESSIONS + " AND backend_start > '" + now + "'")
-                            .equals("0"));
-            Signal.CONT.sendTo(startup);
+        String now = second.server.query("SELECT clock_timestamp()");
+        second.server.execute("SELECT pg_terminate_backend(pid)" + AGENT_SESSIONS);
+        await("new sessions")
+                .atMost(TIMEOUT)
+                .until(() -> !second.server
+                        .query("SELECT count(*)" + AGENT_SESSIONS + " AND backend_start > '" + now + "'")
+                        .equals("0"));
+        Signal.CONT.sendTo(startup);
 
-            cluster.await(
-                    2,
-                    beat -> beat.servesAs(Role.PRIMARY)
-                            && beat.standing().term().equals(new Term(2)));
-            assertThat(second.postmasterPid()).isEqualTo(postmaster);
-            assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
-        }
+        cluster.await(
+                2, beat -> beat.servesAs(Role.PRIMARY) && beat.standing().term().equals(new Term(2)));
+        assertThat(second.postmasterPid()).isEqualTo(postmaster);
+        assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
+    }
+
+    /// While replay is paused, the WAL receiver ignores a configuration change and keeps receiving.
+    private static void freezeWithPausedReplay(TestCluster cluster, TestNode first, TestNode second) {
+        second.server.execute("SELECT pg_wal_replay_pause()");
+        first.server.execute("CREATE TABLE t AS SELECT generate_series(1, 1000) AS n");
+        second.awaitValue(
+                "SELECT count(*) FROM pg_stat_wal_receiver"
+                        + " WHERE pg_last_wal_receive_lsn() > pg_last_wal_replay_lsn()",
+                "1");
+
+        cluster.freeze(second);
+        assertThat(second.server.query("SELECT count(*) FROM pg_stat_wal_receiver"))
+                .isEqualTo("0");
     }
 }

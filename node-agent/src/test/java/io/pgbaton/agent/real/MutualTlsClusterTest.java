@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.LiveCredentials;
@@ -72,15 +71,10 @@ class MutualTlsClusterTest {
                             .containsPattern("\"peerMillis\":[1-9]"));
             assertLeaseSurvivesStalledHandshakes(cluster, first);
 
-            Term term = cluster.view().term();
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(term));
+            cluster.crashPostmaster(first);
             cluster.freeze(true, 1);
             cluster.promote(second.id.value(), first);
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
-                            .outcome()
-                            .data())
-                    .containsKey("tail_bytes");
+            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).data()).containsKey("tail_bytes");
         }
     }
 
@@ -97,8 +91,7 @@ class MutualTlsClusterTest {
                     socket.getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1, 0, 1, (byte) 252, 3, 3});
                 }
             }
-            long before = cluster.last(1).beat().sequence();
-            cluster.await(1, beat -> beat.beat().sequence() > before + 20);
+            cluster.awaitHeartbeats(1, 20);
         } finally {
             for (Socket socket : sockets) {
                 socket.close();

@@ -1,7 +1,5 @@
 package io.pgbaton.agent.real;
 
-import static org.awaitility.Awaitility.await;
-
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
@@ -9,14 +7,11 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.Heartbeat;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The steps of a failover or switchover that passes on the unarchived WAL, as the failover service does.
 record PrimaryChanges(TestCluster cluster) {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /// Kills the primary's server, and returns the backlog in the heartbeat that releases the term.
     @Nullable
@@ -44,19 +39,10 @@ record PrimaryChanges(TestCluster cluster) {
 
     /// Holds the election and promotes `successor`, with the WAL tail of `tailOf` when given.
     void promote(TestNode successor, @Nullable TestNode tailOf, @Nullable ArchiveBacklog backlog) {
-        Term next = freeze(successor);
+        Term next = cluster.freeze(successor);
         Decision.Tail tail = tailOf == null ? null : new Decision.Tail(tailOf.id, tailOf.peerUrl(), 60_000, true);
         cluster.choose(successor.id.value(), tail, backlog);
         cluster.awaitSteady(successor.id.value(), next);
-    }
-
-    Term freeze(TestNode candidate) {
-        Term next = cluster.openElection(true);
-        await("the candidate's promise")
-                .atMost(TIMEOUT)
-                .until(() -> cluster.promises(next).stream()
-                        .anyMatch(answer -> answer.node().equals(candidate.id)));
-        return next;
     }
 
     /// Waits until `standby` streams in the current term and has replayed all WAL of `primary`.

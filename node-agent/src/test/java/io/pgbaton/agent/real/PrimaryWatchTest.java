@@ -7,55 +7,44 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class PrimaryWatchTest {
 
     @Test
-    void witnessHasNoServerAndReportsWhetherPrimaryResponds(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            TestNode witness = cluster.node(3, "witness = true");
-            witness.startAgent();
+    @Tag("features")
+    void witnessAndStandbyReportWhetherPrimaryResponds(TestCluster cluster) {
+        TestNode primary = cluster.primary(1);
+        cluster.standby(2);
+        // a standby probes the primary only without grant requests
+        cluster.await(2, beat -> beat.sight() == null);
+        TestNode witness = cluster.node(3, "witness = true");
+        witness.startAgent();
 
-            cluster.await(3, beat -> seesWithin(beat, 2_000));
-            assertThat(cluster.last(3).server().role()).isEqualTo(Role.WITNESS);
-            assertThat(cluster.described(3).orElseThrow().profile().kind()).isEqualTo(NodeProfile.Kind.WITNESS);
-            assertThat(witness.get("/health").statusCode()).isEqualTo(200);
-            assertThat(witness.get("/primary").statusCode()).isEqualTo(503);
-            assertThat(witness.get("/replica").statusCode()).isEqualTo(503);
+        cluster.await(3, beat -> seesWithin(beat, 2_000));
+        assertThat(cluster.last(3).server().role()).isEqualTo(Role.WITNESS);
+        assertThat(cluster.described(3).orElseThrow().profile().kind()).isEqualTo(NodeProfile.Kind.WITNESS);
+        assertThat(witness.get("/health").statusCode()).isEqualTo(200);
+        assertThat(witness.get("/primary").statusCode()).isEqualTo(503);
+        assertThat(witness.get("/replica").statusCode()).isEqualTo(503);
 
-            primary.killAgent();
-            cluster.await(3, beat -> !seesWithin(beat, 3_000));
+        // the agent of a crashed server requests no grants, but responds
+        primary.server.killPostmaster();
+        cluster.await(2, beat -> seesWithin(beat, 2_000));
 
-            // a witness makes no promise in an election
-            cluster.change(1, 1, new Phase.Steady());
-            cluster.openElection(true);
-            long opened = cluster.last(3).beat().sequence();
-            cluster.await(3, beat -> beat.beat().sequence() > opened + 5);
-            assertThat(cluster.promises(cluster.view().term().next())).isEmpty();
-        }
-    }
+        primary.killAgent();
+        cluster.await(2, beat -> beat.sight() != null && !seesWithin(beat, 3_000));
+        cluster.await(3, beat -> !seesWithin(beat, 3_000));
 
-    @Test
-    void standbyProbesThePrimaryOnlyWithoutGrantRequests(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            cluster.standby(2);
-            cluster.await(2, beat -> beat.sight() == null);
-
-            // the agent of a crashed server requests no grants, but responds
-            primary.server.killPostmaster();
-            cluster.await(2, beat -> seesWithin(beat, 2_000));
-
-            primary.killAgent();
-            cluster.await(2, beat -> beat.sight() != null && !seesWithin(beat, 3_000));
-        }
+        // a witness makes no promise in an election
+        cluster.change(1, 1, new Phase.Steady());
+        cluster.openElection(true);
+        cluster.awaitHeartbeats(3, 5);
+        assertThat(cluster.promises(cluster.view().term().next()))
+                .noneMatch(answer -> answer.node().equals(witness.id));
     }
 
     private static boolean seesWithin(Heartbeat beat, long millis) {

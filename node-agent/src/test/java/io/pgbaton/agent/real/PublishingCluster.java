@@ -12,12 +12,9 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.StopMode;
-import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,10 +72,7 @@ final class PublishingCluster implements AutoCloseable {
 
     void start() throws IOException, SQLException {
         for (TestNode node : nodes) {
-            Path passfile = Files.writeString(node.configurationFile().resolveSibling("pgpass"), PASSWORDS);
-            Files.setPosixFilePermissions(passfile, PosixFilePermissions.fromString("rw-------"));
-            OsUser.forServers().own(passfile);
-            node.configure("passfile = '" + passfile + "'");
+            node.usePasswords(PASSWORDS);
         }
         TestNode first = node(1);
         first.server.initdb(
@@ -127,19 +121,10 @@ final class PublishingCluster implements AutoCloseable {
     }
 
     void awaitCopyOn(TestNode node) {
-        awaitValue(
-                node,
+        node.awaitValue(
                 "SELECT string_agg(slot_name, ',') FROM pg_replication_slots WHERE slot_type = 'logical'"
                         + " AND NOT temporary AND NOT conflicting" + (major >= 17 ? " AND synced" : ""),
                 Subscriber.SLOT);
-    }
-
-    static void awaitValue(TestNode node, String sql, String expected) {
-        await().atMost(TIMEOUT)
-                .ignoreExceptions()
-                .untilAsserted(() -> assertThat(node.server.query(sql))
-                        .as("%s on node %s", sql, node.id)
-                        .isEqualTo(expected));
     }
 
     void switchOver() {
@@ -159,8 +144,7 @@ final class PublishingCluster implements AutoCloseable {
 
     void crashPostmaster() {
         TestNode old = primary();
-        old.server.killPostmaster();
-        cluster.await(old.id.value(), beat -> beat.releases(cluster.view().term()));
+        cluster.crashPostmaster(old);
         replace(old, true);
     }
 
@@ -169,8 +153,7 @@ final class PublishingCluster implements AutoCloseable {
         if (major == 16) {
             holdSubscriberBehindCandidate();
         }
-        old.killAgent();
-        old.server.killAll();
+        old.killHost();
         replace(old, false);
     }
 
@@ -182,7 +165,7 @@ final class PublishingCluster implements AutoCloseable {
                 .query("SELECT active_pid FROM pg_replication_slots WHERE slot_name = '" + Subscriber.SLOT + "'");
         Signal.STOP.sendTo(Long.parseLong(sender));
         String flushed = primary().server.query("SELECT pg_current_wal_flush_lsn()");
-        awaitValue(candidate(), "SELECT pg_last_wal_receive_lsn() >= '" + flushed + "'", "t");
+        candidate().awaitValue("SELECT pg_last_wal_receive_lsn() >= '" + flushed + "'", "t");
     }
 
     private void replace(TestNode old, boolean agentSurvived) {
@@ -215,14 +198,7 @@ final class PublishingCluster implements AutoCloseable {
     }
 
     private void awaitStandbys() {
-        standbys().forEach(this::awaitFollowing);
-    }
-
-    private void awaitFollowing(TestNode node) {
-        cluster.await(
-                node.id.value(),
-                beat -> TestCluster.streams(beat)
-                        && beat.standing().term().equals(cluster.view().term()));
+        standbys().forEach(node -> cluster.awaitFollowing(node.id.value()));
     }
 
     private List<TestNode> standbys() {

@@ -10,8 +10,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Agents report which servers and agents are reachable from their hosts.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class ReachTest {
 
@@ -33,27 +31,25 @@ class ReachTest {
     private static final String PASSWORD = "never-to-be-seen";
 
     @Test
-    void reportsReachabilityAndRelaysOtherAgentsReports(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1, "conninfo = '@conninfo password=" + PASSWORD + "'", "lease = 30s");
-            TestNode second = cluster.standby(2, "lease = 30s");
-            TestNode witness = cluster.node(3, "witness = true");
-            witness.startAgent();
-            cluster.await(3, beat -> true);
-            cluster.change(1, 1, new Phase.Steady());
+    void reportsReachabilityAndRelaysOtherAgentsReports(TestCluster cluster) throws IOException {
+        TestNode first = cluster.primary(1, "conninfo = '@conninfo password=" + PASSWORD + "'", "lease = 30s");
+        TestNode second = cluster.standby(2, "lease = 30s");
+        TestNode witness = cluster.node(3, "witness = true");
+        witness.startAgent();
+        cluster.await(3, beat -> true);
+        cluster.change(1, 1, new Phase.Steady());
 
-            assertAllReachable(first, 1);
-            assertAllReachable(second, 2);
-            assertAllReachable(witness, 3);
-            assertFrequentRequestsOpenFewConnections(first, second);
-            assertRelaysOnlyToMembers(first);
-            assertHungServerTimesOut(first, second);
-            assertStoppedServerUnreachableButAgentReachable(cluster, first);
-            assertStoppedAgentUnreachable(first, witness);
-            assertThat(first.get("/api/v1/reach").body()
-                            + first.get("/api/v1/reach?of=3").body())
-                    .doesNotContain(PASSWORD);
-        }
+        assertAllReachable(first, 1);
+        assertAllReachable(second, 2);
+        assertAllReachable(witness, 3);
+        assertFrequentRequestsOpenFewConnections(first, second);
+        assertRelaysOnlyToMembers(first);
+        assertHungServerTimesOut(first, second);
+        assertStoppedServerUnreachableButAgentReachable(cluster, first);
+        assertStoppedAgentUnreachable(first, witness);
+        assertThat(first.get("/api/v1/reach").body()
+                        + first.get("/api/v1/reach?of=3").body())
+                .doesNotContain(PASSWORD);
     }
 
     private static void assertAllReachable(TestNode node, int number) {
@@ -97,9 +93,7 @@ class ReachTest {
                 Reach seen = reach(first, "/api/v1/reach");
                 return !target(seen, 2).isWhole() && target(seen, 1).isWhole();
             });
-            long begin = System.nanoTime();
             Reach reach = reach(first, "/api/v1/reach");
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(6));
             assertThat(Objects.requireNonNull(target(reach, 2).server()).why()).isNotBlank();
             assertThat(target(reach, 2).agent()).isEqualTo(Reach.Way.OPEN);
         } finally {

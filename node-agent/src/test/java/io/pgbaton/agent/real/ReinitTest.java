@@ -10,8 +10,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,76 +18,69 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("long")
 class ReinitTest {
     @Test
-    void replacesHungOrUnstartableStandbyOncePerRequest(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            cluster.primary(1);
-            TestNode node = cluster.standby(2, "rejoin_by_clone = off");
-            node.server.pause();
-            cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
+    void replacesHungOrUnstartableStandbyOncePerRequest(TestCluster cluster) throws IOException {
+        cluster.primary(1);
+        TestNode node = cluster.standby(2, "rejoin_by_clone = off");
+        node.server.pause();
+        cluster.await(2, beat -> beat.server().state() == ServerState.HUNG);
 
-            requestReinit(cluster, node);
-            awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 1);
+        requestReinit(cluster, node);
+        awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 1);
 
-            node.killAgent();
-            node.server.killAll();
-            Files.delete(node.server.dataDirectory().resolve("pg_twophase"));
-            node.startAgent();
-            awaitEvents(cluster, EventKind.NODE_REJOIN, "pg_twophase.*pgbaton node reinit", 1);
+        node.killHost();
+        Files.delete(node.server.dataDirectory().resolve("pg_twophase"));
+        node.startAgent();
+        awaitEvents(cluster, EventKind.NODE_REJOIN, "pg_twophase.*pgbaton node reinit", 1);
 
-            requestReinit(cluster, node);
-            awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 2);
-        }
+        requestReinit(cluster, node);
+        awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 2);
     }
 
     @Test
-    void reportsRecoveryThatFailsAfterEveryStart(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            TestNode node = cluster.standby(2);
-            Path location = RecloneTest.directory(primary, "space");
-            node.server.execute("SELECT pg_wal_replay_pause()");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + location + "'");
-            primary.server.execute("DROP TABLESPACE space");
-            Files.delete(location);
+    void reportsRecoveryThatFailsAfterEveryStart(TestCluster cluster) throws IOException {
+        TestNode primary = cluster.primary(1);
+        TestNode node = cluster.standby(2);
+        Path location = primary.createDirectory("space");
+        node.server.execute("SELECT pg_wal_replay_pause()");
+        primary.server.execute("CREATE TABLESPACE space LOCATION '" + location + "'");
+        primary.server.execute("DROP TABLESPACE space");
+        Files.delete(location);
 
-            node.server.execute("SELECT pg_wal_replay_resume()");
+        node.server.execute("SELECT pg_wal_replay_resume()");
 
-            awaitEvents(cluster, EventKind.NODE_REJOIN, "does not exist.*pgbaton node reinit", 1);
-        }
+        awaitEvents(cluster, EventKind.NODE_REJOIN, "does not exist.*pgbaton node reinit", 1);
     }
 
     @Test
-    void keepsOldDataIfAgentOrPrimaryIsLostDuringCopy(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.primary(1);
-            primary.server.execute("CREATE TABLE kept AS SELECT 1 AS n");
-            TestNode node = cluster.standby(2);
-            node.configure("pg_basebackup_options = '--max-rate=100k'");
-            node.killAgent();
-            node.startAgent();
-            cluster.change(1, 1, new Phase.Steady());
-            cluster.await(2, beat -> beat.standing().view() == cluster.version());
+    void keepsOldDataIfAgentOrPrimaryIsLostDuringCopy(TestCluster cluster) {
+        TestNode primary = cluster.primary(1);
+        primary.server.execute("CREATE TABLE kept AS SELECT 1 AS n");
+        TestNode node = cluster.standby(2);
+        node.configure("pg_basebackup_options = '--max-rate=100k'");
+        node.killAgent();
+        node.startAgent();
+        cluster.change(1, 1, new Phase.Steady());
+        cluster.await(2, beat -> beat.standing().view() == cluster.version());
 
-            requestReinit(cluster, node);
-            cluster.await(2, beat -> beat.server().copying() != null);
-            node.killAgent();
-            node.startAgent();
-            awaitEvents(cluster, EventKind.STANDBY_CLONE, "agent was restarted.*data is unchanged", 1);
-            cluster.await(2, TestCluster::streams);
+        requestReinit(cluster, node);
+        cluster.await(2, beat -> beat.server().copying() != null);
+        node.killAgent();
+        node.startAgent();
+        awaitEvents(cluster, EventKind.STANDBY_CLONE, "agent was restarted.*data is unchanged", 1);
+        cluster.await(2, TestCluster::streams);
 
-            requestReinit(cluster, node);
-            cluster.await(2, beat -> beat.server().copying() != null);
-            primary.killAgent();
-            primary.server.pause();
-            new PrimaryChanges(cluster).promote(node, null, null);
+        requestReinit(cluster, node);
+        cluster.await(2, beat -> beat.server().copying() != null);
+        primary.killAgent();
+        primary.server.pause();
+        new PrimaryChanges(cluster).promote(node, null, null);
 
-            awaitEvents(cluster, EventKind.STANDBY_CLONE, "a failover.*data is unchanged", 1);
-            assertThat(node.server.query("SELECT n FROM kept")).isEqualTo("1");
-        }
+        awaitEvents(cluster, EventKind.STANDBY_CLONE, "a failover.*data is unchanged", 1);
+        assertThat(node.server.query("SELECT n FROM kept")).isEqualTo("1");
     }
 
     private static void requestReinit(TestCluster cluster, TestNode node) {

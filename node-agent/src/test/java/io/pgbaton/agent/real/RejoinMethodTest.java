@@ -7,8 +7,6 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.id.Term;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.Signal;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -16,30 +14,26 @@ import org.junit.jupiter.api.Test;
 
 /// A rejoin is reported only if it succeeded. If neither following nor rewinding can work, the node is cloned, and
 /// this is reported once.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class RejoinMethodTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
-    void rejoinsByMethodThatWorks(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            first.server.execute("ALTER SYSTEM SET wal_keep_size = 0");
-            first.server.execute("SELECT pg_reload_conf()");
-            first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+    void rejoinsByMethodThatWorks(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        first.set("wal_keep_size = 0");
+        first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
-            rejoinWhenUpstreamLacksWal(cluster, first, second);
-            rejoinAfterManualPromotionWithoutCheckpoint(cluster, first, second);
-            rejoinWhenNewPrimaryHasNoCheckpoint(cluster, first, second);
-        }
+        rejoinWhenUpstreamLacksWal(cluster, first, second);
+        rejoinAfterManualPromotionWithoutCheckpoint(cluster, first, second);
+        rejoinWhenNewPrimaryHasNoCheckpoint(cluster, first, second);
     }
 
     private static void rejoinWhenUpstreamLacksWal(TestCluster cluster, TestNode first, TestNode second) {
-        second.killAgent();
-        second.server.killAll();
+        second.killHost();
         for (int i = 0; i < 3; i++) {
             first.server.execute("INSERT INTO t VALUES (2)");
             first.server.execute("SELECT pg_switch_wal()");
@@ -49,14 +43,14 @@ class RejoinMethodTest {
         awaitRejoins(cluster, 2, 1);
         ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();
         assertThat(event.outcome().details()).contains("cloned again", "has already removed the WAL from");
-        awaitRows(second, "4");
+        second.awaitValue("SELECT count(*) FROM t", "4");
     }
 
     /// The node's checkpointer is stopped, as if on a busy machine. Before PostgreSQL 16, `pg_rewind` would see a
     /// single timeline and do nothing.
     private static void rejoinAfterManualPromotionWithoutCheckpoint(
             TestCluster cluster, TestNode first, TestNode second) {
-        Signal.STOP.sendTo(checkpointerOf(second));
+        Signal.STOP.sendTo(second.pidOf("checkpointer"));
         second.server.execute("SELECT pg_promote(wait => false)");
         awaitRejoins(cluster, 2, 2);
         ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();
@@ -66,7 +60,7 @@ class RejoinMethodTest {
             assertThat(event.outcome().details()).contains("cloned again", "before its first checkpoint on timeline");
         }
         first.server.execute("INSERT INTO t VALUES (3)");
-        awaitRows(second, "5");
+        second.awaitValue("SELECT count(*) FROM t", "5");
     }
 
     /// Before PostgreSQL 16, `pg_rewind` would rewind to the previous timeline and leave a server that cannot start.
@@ -78,20 +72,20 @@ class RejoinMethodTest {
         Signal.CONT.sendTo(first.agentPid());
         cluster.await(1, beat -> beat.releases(new Term(1)));
         cluster.freeze(true, 1);
-        long checkpointer = checkpointerOf(second);
+        long checkpointer = second.pidOf("checkpointer");
         Signal.STOP.sendTo(checkpointer);
         cluster.promote(2, null);
         if (detectsPromotion(second)) {
             awaitRejoins(cluster, 1, 1);
         } else {
-            await("the wait").atMost(TIMEOUT).until(() -> first.log().contains("on timeline 3, which pg_rewind needs"));
+            first.awaitLogged("on timeline 3, which pg_rewind needs");
         }
         Signal.CONT.sendTo(checkpointer);
         awaitRejoins(cluster, 1, 1);
         assertThat(cluster.events(1, EventKind.NODE_REJOIN).getLast().outcome().details())
                 .contains("rewound: ");
         second.server.execute("INSERT INTO t VALUES (5)");
-        awaitRows(first, "6");
+        first.awaitValue("SELECT count(*) FROM t", "6");
     }
 
     /// Waits for the node's `count`th successful rejoin event.
@@ -105,20 +99,8 @@ class RejoinMethodTest {
         cluster.await(number, TestCluster::streams);
     }
 
-    private static void awaitRows(TestNode node, String count) {
-        await("the rows")
-                .atMost(TIMEOUT)
-                .ignoreExceptions()
-                .until(() -> node.server.query("SELECT count(*) FROM t").equals(count));
-    }
-
     private static boolean detectsPromotion(TestNode node) {
         return PostgresVersion.ofNumber(Integer.parseInt(node.server.query("SHOW server_version_num")))
                 .has(PostgresVersion.Feature.REWIND_DETECTS_PROMOTION);
-    }
-
-    private static long checkpointerOf(TestNode node) {
-        return Long.parseLong(
-                node.server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'"));
     }
 }

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sends HUP to the guard of a primary. A new agent takes over the lease without any interruption.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class ReloadTest {
 
@@ -27,49 +25,47 @@ class ReloadTest {
     private static final int BUSY_PROCESSES = 4;
 
     @Test
-    void primaryKeepsLeaseAndServerDuringReloadOnBusyHost(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1, "guard = on");
-            node.server.execute("CREATE TABLE t (n bigint)");
-            long postmaster = node.postmasterPid();
-            Writer writer = Writer.into(node);
+    @Tag("features")
+    void primaryKeepsLeaseAndServerDuringReloadOnBusyHost(TestCluster cluster) throws Exception {
+        TestNode node = cluster.primary(1, "guard = on");
+        node.server.execute("CREATE TABLE t (n bigint)");
+        long postmaster = node.postmasterPid();
+        Writer writer = Writer.into(node);
 
-            List<Process> busy = busyProcesses();
-            try {
-                for (String name : List.of("renamed", "again")) {
-                    node.rename(name);
-                    String before = bootIdOf(cluster);
-                    reload(node);
-                    cluster.await(
-                            1,
-                            beat -> !beat.beat().boot().equals(before)
-                                    && beat.servesAs(Role.PRIMARY)
-                                    && beat.server().wal() != null);
-                    await().atMost(TIMEOUT)
-                            .until(() -> cluster.described(1)
-                                    .filter(described ->
-                                            described.profile().name().equals(name))
-                                    .isPresent());
-                }
-            } finally {
-                busy.forEach(Process::destroyForcibly);
+        List<Process> busy = busyProcesses();
+        try {
+            for (String name : List.of("renamed", "again")) {
+                node.rename(name);
+                String before = bootIdOf(cluster);
+                reload(node);
+                cluster.await(
+                        1,
+                        beat -> !beat.beat().boot().equals(before)
+                                && beat.servesAs(Role.PRIMARY)
+                                && beat.server().wal() != null);
+                await().atMost(TIMEOUT)
+                        .until(() -> cluster.described(1)
+                                .filter(described -> described.profile().name().equals(name))
+                                .isPresent());
             }
-            assertInvalidFileIsNotReloaded(cluster, node);
-            assertOldAgentStaysIfNewOneIsKilled(cluster, node);
-
-            writer.awaitMore(10);
-            assertThat(node.postmasterPid()).isEqualTo(postmaster);
-            assertThat(cluster.last(1).standing().fenced()).isEqualTo(Term.NONE);
-            assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
-            assertThat(node.log()).doesNotContainPattern("Lost the .* route for renewing the lease of term 1");
+        } finally {
+            busy.forEach(Process::destroyForcibly);
         }
+        assertInvalidFileIsNotReloaded(cluster, node);
+        assertOldAgentStaysIfNewOneIsKilled(cluster, node);
+
+        writer.awaitMore(10);
+        assertThat(node.postmasterPid()).isEqualTo(postmaster);
+        assertThat(cluster.last(1).standing().fenced()).isEqualTo(Term.NONE);
+        assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
+        assertThat(node.log()).doesNotContainPattern("Lost the .* route for renewing the lease of term 1");
     }
 
     private static void assertInvalidFileIsNotReloaded(TestCluster cluster, TestNode node) {
         String before = bootIdOf(cluster);
         node.reconfigure("lease", "soon");
         reload(node);
-        await().atMost(TIMEOUT).until(() -> node.log().contains("pgbaton-agent: Failed to reload: "));
+        node.awaitLogged("pgbaton-agent: Failed to reload: ");
         // the new agent logs the error before it exits
         await().atMost(TIMEOUT).until(() -> nextAgent(node).isEmpty());
         node.reconfigure("lease", "3s");
@@ -83,7 +79,7 @@ class ReloadTest {
                 .until(() -> nextAgent(node), Optional::isPresent)
                 .orElseThrow()
                 .send(Signal.KILL);
-        await().atMost(TIMEOUT).until(() -> node.log().contains("Failed to reload: the new agent"));
+        node.awaitLogged("Failed to reload: the new agent");
         assertThat(bootIdOf(cluster)).isEqualTo(before);
     }
 

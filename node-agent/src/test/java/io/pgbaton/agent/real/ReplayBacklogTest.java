@@ -11,8 +11,6 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.WorkProgress;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
@@ -23,95 +21,82 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Failovers to a standby that has much WAL to replay or to fetch.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class ReplayBacklogTest {
     /// Rules F4a and F9. Replay takes one second for each of 12 segments, which exceeds `promote_check_timeout`.
     @Test
-    void restartedStandbyPromisesItsWholeWalAndFinishesSlowReplay(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2, "promote_check_timeout = 8");
-            Path gate = second.stateDirectory().resolve("gate");
-            first.server.execute("CREATE TABLE paid (n int)");
-            second.server.execute("SELECT pg_wal_replay_pause()");
-            List<String> segments = new ArrayList<>();
-            for (int segment = 0; segment < 13; segment++) {
-                segments.add(first.server.query("SELECT pg_walfile_name(pg_switch_wal())"));
-                first.server.execute("INSERT INTO paid SELECT generate_series(1, 100)");
-            }
-            Lsn end = Lsn.parse(first.server.query("SELECT pg_current_wal_flush_lsn()"));
-            cluster.await(
-                    2,
-                    beat -> beat.server().wal() != null
-                            && WalEnd.lowerBound(beat.server().wal(), null)
-                                            .flushed()
-                                            .compareTo(end)
-                                    >= 0);
-            // an archive that is slow and has nothing; it holds replay at the third segment until the gate opens
-            second.server.execute("ALTER SYSTEM SET restore_command = 'case %f in *.history) exit 1;; "
-                    + segments.get(2) + ") until [ -e " + gate + " ]; do sleep 0.1; done;; esac; sleep 1; false'");
-            for (TestNode node : List.of(first, second)) {
-                node.killAgent();
-                node.server.killAll();
-            }
-            Term term = cluster.openElection(true);
-            second.startAgent();
-
-            cluster.await(2, _ -> !cluster.promises(term).isEmpty());
-            FreezeAnswer.Position promised =
-                    Objects.requireNonNull(cluster.promises(term).getFirst().position());
-            assertThat(promised.replayed()).isLessThan(end);
-            assertThat(promised.furthest()).isGreaterThanOrEqualTo(end);
-            cluster.await(2, ReplayBacklogTest::reportsReplay);
-
-            cluster.choose(2, null);
-            TestDirectories.create(gate);
-            cluster.await(2, beat -> beat.standing().term().equals(term) && reportsReplay(beat));
-            cluster.awaitSteady(2, term);
-            assertThat(second.server.query("SELECT count(*) FROM paid")).isEqualTo("1300");
-            assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
-            cluster.await(2, beat -> beat.server().progress() == null);
+    void restartedStandbyPromisesItsWholeWalAndFinishesSlowReplay(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2, "promote_check_timeout = 8");
+        Path gate = second.stateDirectory().resolve("gate");
+        first.server.execute("CREATE TABLE paid (n int)");
+        second.server.execute("SELECT pg_wal_replay_pause()");
+        List<String> segments = new ArrayList<>();
+        for (int segment = 0; segment < 13; segment++) {
+            segments.add(first.server.query("SELECT pg_walfile_name(pg_switch_wal())"));
+            first.server.execute("INSERT INTO paid SELECT generate_series(1, 100)");
         }
+        Lsn end = Lsn.parse(first.server.query("SELECT pg_current_wal_flush_lsn()"));
+        cluster.await(
+                2,
+                beat -> beat.server().wal() != null
+                        && WalEnd.lowerBound(beat.server().wal(), null)
+                                        .flushed()
+                                        .compareTo(end)
+                                >= 0);
+        // an archive that is slow and has nothing; it holds replay at the third segment until the gate opens
+        second.server.execute("ALTER SYSTEM SET restore_command = 'case %f in *.history) exit 1;; " + segments.get(2)
+                + ") until [ -e " + gate + " ]; do sleep 0.1; done;; esac; sleep 1; false'");
+        for (TestNode node : List.of(first, second)) {
+            node.killHost();
+        }
+        Term term = cluster.openElection(true);
+        second.startAgent();
+
+        cluster.await(2, _ -> !cluster.promises(term).isEmpty());
+        FreezeAnswer.Position promised =
+                Objects.requireNonNull(cluster.promises(term).getFirst().position());
+        assertThat(promised.replayed()).isLessThan(end);
+        assertThat(promised.furthest()).isGreaterThanOrEqualTo(end);
+        cluster.await(2, ReplayBacklogTest::reportsReplay);
+
+        cluster.choose(2, null);
+        TestDirectories.create(gate);
+        cluster.await(2, beat -> beat.standing().term().equals(term) && reportsReplay(beat));
+        cluster.awaitSteady(2, term);
+        assertThat(second.server.query("SELECT count(*) FROM paid")).isEqualTo("1300");
+        assertThat(cluster.events(2, EventKind.PROMOTE_ERROR)).isEmpty();
+        cluster.await(2, beat -> beat.server().progress() == null);
     }
 
     /// Rules F5a and F9.
     @Test
-    void fetchesTailOfManyPartsAndAbandonsStalledPromotion(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2, "promote_check_timeout = 5");
-            first.refuseStandbys();
-            first.server.execute("CREATE TABLE bulk AS SELECT repeat('x', 1000) FROM generate_series(1, 40000)");
-            Term lost = cluster.view().term();
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(lost));
-            cluster.freeze(true, 1);
+    void fetchesTailOfManyPartsAndAbandonsStalledPromotion(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2, "promote_check_timeout = 5");
+        first.refuseStandbys();
+        first.server.execute("CREATE TABLE bulk AS SELECT repeat('x', 1000) FROM generate_series(1, 40000)");
+        cluster.crashPostmaster(first);
+        cluster.freeze(true, 1);
 
-            Signal.STOP.sendTo(second.server.processes().withTitle("startup"));
-            cluster.choose(2, new Decision.Tail(first.id, first.peerUrl(), 30_000, true));
-            assertThat(cluster.awaitEvent(2, EventKind.PROMOTE_ERROR).outcome().details())
-                    .contains("made no progress");
+        Signal.STOP.sendTo(second.server.processes().withTitle("startup"));
+        cluster.choose(2, new Decision.Tail(first.id, first.peerUrl(), 30_000, true));
+        assertThat(cluster.awaitEvent(2, EventKind.PROMOTE_ERROR).details()).contains("made no progress");
 
-            Term next = cluster.openElection(true);
-            cluster.await(
-                    2,
-                    _ -> cluster.promises(next).stream()
-                            .anyMatch(answer -> answer.node().equals(second.id)));
-            cluster.promote(2, null);
-            assertThat(second.server.query("SELECT count(*) FROM bulk")).isEqualTo("40000");
+        cluster.freeze(second);
+        cluster.promote(2, null);
+        assertThat(second.server.query("SELECT count(*) FROM bulk")).isEqualTo("40000");
 
-            // the release of a switchover includes the shutdown checkpoint, which no observation can have seen
-            cluster.stopForSwitchover(1);
-            Lsn checkpoint = new DataDirectory(second.server.dataDirectory())
-                    .control()
-                    .orElseThrow()
-                    .checkpoint();
-            Heartbeat.Wal released =
-                    Objects.requireNonNull(cluster.last(2).server().wal());
-            assertThat(Objects.requireNonNullElse(released.written(), released.replayed()))
-                    .isGreaterThan(checkpoint);
-        }
+        // the release of a switchover includes the shutdown checkpoint, which no observation can have seen
+        cluster.stopForSwitchover(1);
+        Lsn checkpoint = new DataDirectory(second.server.dataDirectory())
+                .control()
+                .orElseThrow()
+                .checkpoint();
+        Heartbeat.Wal released = Objects.requireNonNull(cluster.last(2).server().wal());
+        assertThat(Objects.requireNonNullElse(released.written(), released.replayed()))
+                .isGreaterThan(checkpoint);
     }
 
     private static boolean reportsReplay(Heartbeat beat) {

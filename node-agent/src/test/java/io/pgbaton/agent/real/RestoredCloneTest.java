@@ -5,14 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.CloneOptions.Tool;
-import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.fleet.process.OsUser;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,8 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /// Clones from backups taken with the real pgBackRest and Barman.
-@RealKafka
-@Tag("long")
+@RealCluster
+@Tag("integration")
 class RestoredCloneTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -38,73 +33,78 @@ class RestoredCloneTest {
         assumeTrue(TestBackups.isInstalled(), "pgbackrest, barman or rsync is not installed");
     }
 
-    @ParameterizedTest
-    @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    void restoresBackupAndCatchesUpFromArchive(Tool tool, KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.node(1);
-            TestBackups backups = TestBackups.prepare(primary.server, tool);
-            cluster.archivingPrimary(primary, backups);
-            Path sourceLocation = directory(primary, "space");
-            primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
-            primary.server.execute("CREATE TABLE t TABLESPACE space AS SELECT generate_series(1, 1000) AS n");
-            backups.take();
-            primary.server.execute("INSERT INTO t VALUES (1001)");
-            recycle(primary);
-            if (tool == Tool.PGBACKREST) {
-                backups.addEmptyRepository();
-            }
+    @Test
+    @Tag("features")
+    void restoresPgBackRestBackup(TestCluster cluster) throws Exception {
+        restoreAndCatchUpFromArchive(Tool.PGBACKREST, cluster);
+    }
 
-            TestNode node = cluster.node(2, backups.settings("orders"));
-            Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
-            node.configure("tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
-            requestClone(cluster, node, CloneOptions.NONE);
-            cluster.await(2, TestCluster::streams);
+    @Test
+    @Tag("long")
+    void restoresBarmanBackup(TestCluster cluster) throws Exception {
+        restoreAndCatchUpFromArchive(Tool.BARMAN, cluster);
+    }
 
-            assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1001");
-            assertThat(node.server.query(
-                            "SELECT pg_tablespace_location(oid) FROM pg_tablespace" + " WHERE spcname = 'space'"))
-                    .isEqualTo(targetLocation.toString());
-            assertThat(node.server.query("SHOW archive_command")).isEqualTo(backups.archiveCommand());
-            await("restore_command to be removed")
-                    .atMost(TIMEOUT)
-                    .until(() -> node.server.query("SHOW restore_command").isEmpty());
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node.server.dataDirectory())))
-                    .isEqualTo("rwx------");
-            assertThat(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"))
-                    .doesNotExist();
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_CLONE).outcome().details())
-                    .contains("of " + tool.program() + "'s")
-                    .contains("Cloned from n1: restored backup ");
-            assertThat(node.log()).contains("Clone progress: ");
+    private static void restoreAndCatchUpFromArchive(Tool tool, TestCluster cluster) throws Exception {
+        TestNode primary = cluster.node(1);
+        TestBackups backups = TestBackups.prepare(primary.server, tool);
+        cluster.archivingPrimary(primary, backups);
+        Path sourceLocation = primary.createDirectory("space");
+        primary.server.execute("CREATE TABLESPACE space LOCATION '" + sourceLocation + "'");
+        primary.server.execute("CREATE TABLE t TABLESPACE space AS SELECT generate_series(1, 1000) AS n");
+        backups.take();
+        primary.server.execute("INSERT INTO t VALUES (1001)");
+        primary.recycleWal();
+        if (tool == Tool.PGBACKREST) {
+            backups.addEmptyRepository();
         }
+
+        TestNode node = cluster.node(2, backups.settings("orders"));
+        Path targetLocation = node.server.dataDirectory().resolveSibling("other-space");
+        node.configure("tablespace_mapping = '" + sourceLocation + "=" + targetLocation + "'");
+        cluster.startClone(node, CloneOptions.NONE);
+        cluster.await(2, TestCluster::streams);
+
+        assertThat(node.server.query("SELECT count(*) FROM t")).isEqualTo("1001");
+        assertThat(node.server.query(
+                        "SELECT pg_tablespace_location(oid) FROM pg_tablespace" + " WHERE spcname = 'space'"))
+                .isEqualTo(targetLocation.toString());
+        assertThat(node.server.query("SHOW archive_command")).isEqualTo(backups.archiveCommand());
+        await("restore_command to be removed")
+                .atMost(TIMEOUT)
+                .until(() -> node.server.query("SHOW restore_command").isEmpty());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(node.server.dataDirectory())))
+                .isEqualTo("rwx------");
+        assertThat(node.server.dataDirectory().resolveSibling("data.pgbaton-clone"))
+                .doesNotExist();
+        assertThat(cluster.awaitEvent(2, EventKind.STANDBY_CLONE).details())
+                .contains("of " + tool.program() + "'s")
+                .contains("Cloned from n1: restored backup ");
+        assertThat(node.log()).contains("Clone progress: ");
     }
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.node(1);
-            TestBackups backups = TestBackups.prepare(primary.server, tool);
-            cluster.archivingPrimary(primary, backups);
-            TestNode node = cluster.node(2, backups.settings("wrong"));
+    @Tag("long")
+    void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, TestCluster cluster) throws Exception {
+        TestNode primary = cluster.node(1);
+        TestBackups backups = TestBackups.prepare(primary.server, tool);
+        cluster.archivingPrimary(primary, backups);
+        TestNode node = cluster.node(2, backups.settings("wrong"));
 
-            requestClone(cluster, node, CloneOptions.NONE);
-            await("the reason")
-                    .atMost(TIMEOUT)
-                    .until(() -> node.log()
-                            .contains(tool.program() + " has no backup of "
-                                    + (tool == Tool.BARMAN ? "server wrong" : "stanza wrong") + " to restore: "));
-            assertThat(node.log()).contains("; take a backup, or clone with --from pg_basebackup");
-            assertThat(node.server.dataDirectory()).doesNotExist();
+        cluster.startClone(node, CloneOptions.NONE);
+        node.awaitLogged(tool.program() + " has no backup of " + (tool == Tool.BARMAN ? "server wrong" : "stanza wrong")
+                + " to restore: ");
+        assertThat(node.log()).contains("; take a backup, or clone with --from pg_basebackup");
+        assertThat(node.server.dataDirectory()).doesNotExist();
 
-            clone(cluster, node, CloneOptions.NONE.by(Tool.PG_BASEBACKUP));
-            cluster.await(2, TestCluster::streams);
-        }
+        cluster.requestClone(node, CloneOptions.NONE.by(Tool.PG_BASEBACKUP));
+        cluster.await(2, TestCluster::streams);
     }
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
+    @Tag("long")
     void rejectsBackupOfAnotherCluster(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster others = new TestCluster(broker);
                 TestCluster cluster = new TestCluster(broker)) {
@@ -115,8 +115,8 @@ class RestoredCloneTest {
             cluster.primary(1);
             TestNode node = cluster.node(2, backups.settings("orders"));
 
-            requestClone(cluster, node, CloneOptions.NONE);
-            await("the reason").atMost(TIMEOUT).until(() -> node.log().contains(" has system identifier "));
+            cluster.startClone(node, CloneOptions.NONE);
+            node.awaitLogged(" has system identifier ");
             assertThat(node.log()).doesNotContain("Clone progress: ");
             assertThat(node.server.dataDirectory()).doesNotExist();
             await("the partial copy to be removed")
@@ -126,32 +126,31 @@ class RestoredCloneTest {
     }
 
     @Test
-    void stopsAndRedoesRestoreOfKilledAgent(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode primary = cluster.node(1);
-            TestBackups backups = TestBackups.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");
-            cluster.archivingPrimary(primary, backups);
-            backups.take();
-            TestNode node = cluster.node(2, backups.settings("orders"));
-            Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
+    @Tag("long")
+    void stopsAndRedoesRestoreOfKilledAgent(TestCluster cluster) throws Exception {
+        TestNode primary = cluster.node(1);
+        TestBackups backups = TestBackups.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");
+        cluster.archivingPrimary(primary, backups);
+        backups.take();
+        TestNode node = cluster.node(2, backups.settings("orders"));
+        Path copy = node.server.dataDirectory().resolveSibling("data.pgbaton-clone");
 
-            requestClone(cluster, node, CloneOptions.NONE);
-            cluster.await(
-                    2,
-                    beat -> beat.server().copying() != null
-                            && beat.server().copying().copiedBytes() > 2_000_000);
-            node.killAgent();
-            List<ProcessHandle> first = restoring(copy);
-            assertThat(first).isNotEmpty();
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
-                    .isEqualTo("rwx-----x");
+        cluster.startClone(node, CloneOptions.NONE);
+        cluster.await(
+                2,
+                beat -> beat.server().copying() != null
+                        && beat.server().copying().copiedBytes() > 2_000_000);
+        node.killAgent();
+        List<ProcessHandle> first = restoring(copy);
+        assertThat(first).isNotEmpty();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
+                .isEqualTo("rwx-----x");
 
-            node.startAgent();
-            cluster.await(2, TestCluster::streams);
-            assertThat(first).noneMatch(ProcessHandle::isAlive);
-            assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
-            assertThat(copy).doesNotExist();
-        }
+        node.startAgent();
+        cluster.await(2, TestCluster::streams);
+        assertThat(first).noneMatch(ProcessHandle::isAlive);
+        assertThat(node.log()).contains("Removed a partial copy left by a previous agent process");
+        assertThat(copy).doesNotExist();
     }
 
     /// Returns the Barman process and its rsync processes.
@@ -160,42 +159,5 @@ class RestoredCloneTest {
                 .filter(process -> Arrays.stream(process.info().arguments().orElse(new String[0]))
                         .anyMatch(argument -> argument.startsWith(copy.toString())))
                 .toList();
-    }
-
-    /// Makes the primary remove all WAL that it has written so far, so that only the archive has it.
-    private static void recycle(TestNode primary) {
-        String before = primary.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
-        await("the WAL to be recycled").atMost(TIMEOUT).until(() -> {
-            primary.server.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 1000))");
-            primary.server.execute("SELECT pg_switch_wal()");
-            primary.server.execute("CHECKPOINT");
-            return primary.server
-                    .query("SELECT count(*) FROM pg_ls_waldir() WHERE name = '" + before + "'")
-                    .equals("0");
-        });
-    }
-
-    private static Path directory(TestNode node, String name) throws IOException {
-        Path directory = node.server.dataDirectory().resolveSibling(name);
-        Files.createDirectories(directory);
-        OsUser.forServers().own(directory);
-        return directory;
-    }
-
-    private static void requestClone(TestCluster cluster, TestNode node, CloneOptions options) {
-        node.startAgent();
-        cluster.await(node.id.value(), beat -> beat.server().state() == ServerState.NO_DATA);
-        clone(cluster, node, options);
-    }
-
-    private static void clone(TestCluster cluster, TestNode node, CloneOptions options) {
-        cluster.decide(new Decision.Clone(
-                cluster.id,
-                cluster.version(),
-                cluster.view().term(),
-                node.id,
-                cluster.view().primary().orElseThrow(),
-                options,
-                null));
     }
 }

@@ -3,9 +3,6 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.id.Term;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,30 +13,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class RewindSourceTest {
 
     @Test
-    void retriesRewindInsteadOfCloningIfSourceIsBrieflyUnreachable(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.node(1);
-            Path called = first.configurationFile().resolveSibling("bin").resolve("called");
-            first.reconfigure("pg_bindir", programs(first, called).toString());
-            first.server.initdb("max_connections = 100");
-            cluster.firstPrimary(first);
-            cluster.standby(2);
-            first.refuseStandbys();
-            first.server.execute("CREATE TABLE lost AS SELECT 1");
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(new Term(1)));
-            cluster.freeze(true, 1);
-            cluster.promote(2, null);
+    void retriesRewindInsteadOfCloningIfSourceIsBrieflyUnreachable(TestCluster cluster) throws IOException {
+        TestNode first = cluster.node(1);
+        Path called = first.configurationFile().resolveSibling("bin").resolve("called");
+        first.reconfigure("pg_bindir", programs(first, called).toString());
+        first.server.initdb("max_connections = 100");
+        cluster.firstPrimary(first);
+        cluster.standby(2);
+        first.refuseStandbys();
+        first.server.execute("CREATE TABLE lost AS SELECT 1");
+        cluster.crashPostmaster(first);
+        cluster.freeze(true, 1);
+        cluster.promote(2, null);
 
-            assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome().details())
-                    .contains("rewound");
-            assertThat(called).exists();
-        }
+        assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).details()).contains("rewound");
+        assertThat(called).exists();
     }
 
     /// Returns a directory of PostgreSQL's programs in which the first call of `pg_rewind` fails to connect to the

@@ -3,16 +3,12 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.id.Term;
-import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `ALTER ROLE … SET` on the agent's role has no effect on the agent.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class RoleSettingsTest {
 
@@ -40,48 +36,43 @@ class RoleSettingsTest {
             "role = nobody");
 
     @Test
-    void roleSettingsNeitherEndSessionsNorChangeResults(KafkaBroker broker) throws Exception {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.node(1);
-            first.server.initdb("max_connections = 100");
-            cluster.firstPrimary(first);
-            Operator.createRole(first);
-            Operator.execute(
-                    first,
-                    "CREATE ROLE nobody",
-                    "CREATE SCHEMA liar",
-                    "GRANT USAGE ON SCHEMA liar TO public",
-                    "CREATE FUNCTION liar.pg_is_in_recovery() RETURNS boolean LANGUAGE sql"
-                            + " AS 'SELECT NOT pg_catalog.pg_is_in_recovery()'",
-                    "CREATE FUNCTION liar.pg_promote(wait boolean) RETURNS boolean LANGUAGE sql AS 'SELECT true'");
-            TestNode second = cluster.standby(2);
-            cluster.await(2, TestCluster::streams);
-            for (String setting : SETTINGS) {
-                Operator.execute(first, "ALTER ROLE postgres SET " + setting);
-            }
-
-            for (TestNode node : List.of(first, second)) {
-                node.replaceAgent();
-            }
-            cluster.await(2, beat -> TestCluster.streams(beat) && beat.server().wal() != null);
-            cluster.await(
-                    1, beat -> beat.servesAs(Role.PRIMARY) && beat.server().wal() != null);
-
-            assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
-            assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
-
-            // a complete failover, followed by a rejoin with a rewind
-            Operator.refuseStandbysOf(first);
-            Operator.execute(first, "CREATE TABLE lost AS SELECT 1");
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(new Term(1)));
-            cluster.freeze(true, 1);
-            cluster.promote(2, null);
-            cluster.await(1, beat -> TestCluster.streams(beat) && beat.server().wal() != null);
-            assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).outcome().details())
-                    .contains("rewound");
-            assertThat(cluster.events(2, EventKind.SERVER_DOWN)).isEmpty();
-            assertThat(cluster.events(2, EventKind.AGENT_TURNED_AWAY)).isEmpty();
+    void roleSettingsNeitherEndSessionsNorChangeResults(TestCluster cluster) throws Exception {
+        TestNode first = cluster.node(1);
+        first.server.initdb("max_connections = 100");
+        cluster.firstPrimary(first);
+        Operator.createRole(first);
+        Operator.execute(
+                first,
+                "CREATE ROLE nobody",
+                "CREATE SCHEMA liar",
+                "GRANT USAGE ON SCHEMA liar TO public",
+                "CREATE FUNCTION liar.pg_is_in_recovery() RETURNS boolean LANGUAGE sql"
+                        + " AS 'SELECT NOT pg_catalog.pg_is_in_recovery()'",
+                "CREATE FUNCTION liar.pg_promote(wait boolean) RETURNS boolean LANGUAGE sql AS 'SELECT true'");
+        TestNode second = cluster.standby(2);
+        cluster.await(2, TestCluster::streams);
+        for (String setting : SETTINGS) {
+            Operator.execute(first, "ALTER ROLE postgres SET " + setting);
         }
+
+        for (TestNode node : List.of(first, second)) {
+            node.replaceAgent();
+        }
+        cluster.await(2, beat -> TestCluster.streams(beat) && beat.server().wal() != null);
+        cluster.await(1, TestCluster::isObservedPrimary);
+
+        assertThat(cluster.events(1, EventKind.SERVER_DOWN)).isEmpty();
+        assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();
+
+        // a complete failover, followed by a rejoin with a rewind
+        Operator.refuseStandbysOf(first);
+        Operator.execute(first, "CREATE TABLE lost AS SELECT 1");
+        cluster.crashPostmaster(first);
+        cluster.freeze(true, 1);
+        cluster.promote(2, null);
+        cluster.await(1, beat -> TestCluster.streams(beat) && beat.server().wal() != null);
+        assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).details()).contains("rewound");
+        assertThat(cluster.events(2, EventKind.SERVER_DOWN)).isEmpty();
+        assertThat(cluster.events(2, EventKind.AGENT_TURNED_AWAY)).isEmpty();
     }
 }

@@ -124,7 +124,7 @@ class SecuredKafkaTest {
     }
 
     @Test
-    void agentWorksOverTlsWithinItsHeap() throws IOException {
+    void agentWorksOverTlsWithinItsHeap() throws IOException, InterruptedException {
         Path log = directory.resolve("agent.log");
         ClusterId cluster = new ClusterId("secured");
         Process agent = start(kafka.login(AGENT, SecuredKafka.PASSWORD), log);
@@ -133,7 +133,7 @@ class SecuredKafkaTest {
                     .until(() -> kafkaServers.last(new NodeId(3)).isPresent()
                             && Files.readString(log).contains("Caught up with the decision log"));
         } finally {
-            agent.destroyForcibly();
+            agent.destroyForcibly().waitFor();
         }
     }
 
@@ -162,8 +162,7 @@ class SecuredKafkaTest {
             kafka.revoke(FIRST);
 
             // 60 heartbeats of 200 ms are two lease durations
-            long beats = cluster.last(1).beat().sequence() + 60;
-            cluster.await(1, beat -> beat.beat().sequence() > beats);
+            cluster.awaitHeartbeats(1, 60);
             writer.awaitMore(10);
             assertThat(node.postmasterPid()).isEqualTo(postmaster);
             assertThat(cluster.events(1, EventKind.NODE_FENCED)).isEmpty();

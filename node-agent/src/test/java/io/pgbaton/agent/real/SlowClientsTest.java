@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -17,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The port for load balancer health checks is also reachable by other clients.
-@RealKafka
+@RealCluster
 @Tag("integration")
 class SlowClientsTest {
 
@@ -25,29 +23,26 @@ class SlowClientsTest {
     private static final int HEADER_BYTES = 190_000;
 
     @Test
-    void primaryKeepsLeaseDespiteManyIncompleteRequests(KafkaBroker broker) throws IOException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode node = cluster.primary(1);
-            String boot = cluster.last(1).beat().boot();
-            List<Socket> clients = new ArrayList<>();
-            try {
-                for (int client = 0; client < CLIENTS; client++) {
-                    clients.add(unfinished(node));
-                }
-                long before = cluster.last(1).beat().sequence();
-                cluster.await(1, beat -> beat.beat().sequence() > before + 20);
-                await("a response despite the slow clients")
-                        .atMost(Duration.ofMinutes(1))
-                        .ignoreExceptions()
-                        .until(() -> node.get("/primary").statusCode() == 200);
-            } finally {
-                for (Socket client : clients) {
-                    client.close();
-                }
+    void primaryKeepsLeaseDespiteManyIncompleteRequests(TestCluster cluster) throws IOException {
+        TestNode node = cluster.primary(1);
+        String boot = cluster.last(1).beat().boot();
+        List<Socket> clients = new ArrayList<>();
+        try {
+            for (int client = 0; client < CLIENTS; client++) {
+                clients.add(unfinished(node));
             }
-            assertThat(cluster.last(1).beat().boot()).isEqualTo(boot);
-            assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
+            cluster.awaitHeartbeats(1, 20);
+            await("a response despite the slow clients")
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .until(() -> node.get("/primary").statusCode() == 200);
+        } finally {
+            for (Socket client : clients) {
+                client.close();
+            }
         }
+        assertThat(cluster.last(1).beat().boot()).isEqualTo(boot);
+        assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
     }
 
     /// The agent may close the connection, which is an acceptable defense.

@@ -8,8 +8,6 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
-import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,94 +15,79 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class SynchronousTest {
 
     private static final String NAMES = "SHOW synchronous_standby_names";
 
     @Test
-    void reportsViewOnlyOnceCommitsWaitForItsStandbys(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            assertThat(first.server.query(NAMES)).isEmpty();
-            second.killAgent();
-            second.server.killAll();
+    void reportsViewOnlyOnceCommitsWaitForItsStandbys(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        assertThat(first.server.query(NAMES)).isEmpty();
+        second.killHost();
 
-            waitForOne(cluster, second);
-            cluster.change(1, 1, new Phase.Steady());
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> first.server.query(NAMES).equals("ANY 1 (\"n2\")"));
-            long seen = cluster.last(1).beat().sequence();
-            cluster.await(1, beat -> beat.beat().sequence() > seen + 10);
-            assertThat(cluster.last(1).standing().view()).isLessThan(cluster.version());
-            assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
+        waitForOne(cluster, second);
+        cluster.change(1, 1, new Phase.Steady());
+        first.awaitValue(NAMES, "ANY 1 (\"n2\")");
+        cluster.awaitHeartbeats(1, 10);
+        assertThat(cluster.last(1).standing().view()).isLessThan(cluster.version());
+        assertThat(cluster.last(1).servesAs(Role.PRIMARY)).isTrue();
 
-            second.startAgent();
-            cluster.await(1, beat -> beat.standing().view() == cluster.version());
-            first.server.execute("CREATE TABLE t (n bigint)");
-            assertThat(first.server.query("SELECT sync_state FROM pg_stat_replication"))
-                    .isEqualTo("quorum");
+        second.startAgent();
+        cluster.await(1, beat -> beat.standing().view() == cluster.version());
+        first.server.execute("CREATE TABLE t (n bigint)");
+        assertThat(first.server.query("SELECT sync_state FROM pg_stat_replication"))
+                .isEqualTo("quorum");
 
-            renameWhileCommitsWait(cluster, first, second);
-            revertsManualChanges(cluster, first);
+        renameWhileCommitsWait(cluster, first, second);
+        revertsManualChanges(cluster, first);
 
-            // the first commit on the next primary also waits
-            cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(first.id)));
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(cluster.view().term()));
-            cluster.freeze(true, 1);
-            cluster.promote(2, null);
-            assertThat(second.server.query(NAMES)).isEqualTo("ANY 1 (\"n1\")");
-            cluster.await(2, beat -> beat.standing().view() == cluster.version());
+        // the first commit on the next primary also waits
+        cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(first.id)));
+        cluster.crashPostmaster(first);
+        cluster.freeze(true, 1);
+        cluster.promote(2, null);
+        assertThat(second.server.query(NAMES)).isEqualTo("ANY 1 (\"n1\")");
+        cluster.await(2, beat -> beat.standing().view() == cluster.version());
 
-            cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(0, List.of()));
-            cluster.change(cluster.view().term().value(), 2, new Phase.Steady());
-            cluster.await(2, beat -> beat.standing().view() == cluster.version());
-            assertThat(second.server.query(NAMES)).isEmpty();
+        cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(0, List.of()));
+        cluster.change(cluster.view().term().value(), 2, new Phase.Steady());
+        cluster.await(2, beat -> beat.standing().view() == cluster.version());
+        assertThat(second.server.query(NAMES)).isEmpty();
 
-            // a manually set name that matches no standby blocks commits indefinitely
-            second.server.execute("ALTER SYSTEM SET synchronous_standby_names = 'nosuch'");
-            second.server.execute("SELECT pg_reload_conf()");
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
-                    .until(() -> cluster.events(2, EventKind.SERVER_DEGRADED).stream()
-                            .anyMatch(event -> Reason.COMMITS_WAIT_FOR_NOBODY
-                                    .name()
-                                    .equals(event.outcome().data().get("reason"))));
-        }
+        // a manually set name that matches no standby blocks commits indefinitely
+        second.set("synchronous_standby_names = 'nosuch'");
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> cluster.events(2, EventKind.SERVER_DEGRADED).stream()
+                        .anyMatch(event -> Reason.COMMITS_WAIT_FOR_NOBODY
+                                .name()
+                                .equals(event.outcome().data().get("reason"))));
     }
 
     /// A registration in strict mode names the primary as its own standby (rule C1).
     @Test
-    void commitsBlockUntilFirstStandbyStreams(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(new NodeId(1))));
-            TestNode first = cluster.primary(1);
-            CompletableFuture<Void> commit =
-                    CompletableFuture.runAsync(() -> first.server.execute("CREATE TABLE t ()"));
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    .until(() -> first.server
-                            .query("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
-                            .equals("1"));
-            cluster.await(1, beat -> beat.standing().view() == cluster.version());
+    @Tag("features")
+    void commitsBlockUntilFirstStandbyStreams(TestCluster cluster) {
+        cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(new NodeId(1))));
+        TestNode first = cluster.primary(1);
+        CompletableFuture<Void> commit = CompletableFuture.runAsync(() -> first.server.execute("CREATE TABLE t ()"));
+        first.awaitValue("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'", "1");
+        cluster.await(1, beat -> beat.standing().view() == cluster.version());
 
-            TestNode second = cluster.standby(2);
-            assertThat(commit).isNotDone();
-            waitForOne(cluster, second);
-            cluster.change(1, 1, new Phase.Steady());
-            assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
-        }
+        TestNode second = cluster.standby(2);
+        assertThat(commit).isNotDone();
+        waitForOne(cluster, second);
+        cluster.change(1, 1, new Phase.Steady());
+        assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
     }
 
     private static void revertsManualChanges(TestCluster cluster, TestNode primary) {
         String managed = primary.server.query(NAMES);
         for (String manual : List.of("", "*")) {
-            primary.server.execute("ALTER SYSTEM SET synchronous_standby_names = '" + manual + "'");
-            primary.server.execute("SELECT pg_reload_conf()");
+            primary.set("synchronous_standby_names = '" + manual + "'");
             Awaitility.await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 assertThat(manualChanges(cluster)).anyMatch(details -> details.contains("to '" + manual + "'"));
                 assertThat(primary.server.query(NAMES)).isEqualTo(managed);

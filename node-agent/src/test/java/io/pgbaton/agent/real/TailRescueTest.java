@@ -1,7 +1,6 @@
 package io.pgbaton.agent.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Decision;
@@ -9,65 +8,61 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@RealKafka
+@RealCluster
 @Tag("integration")
 class TailRescueTest {
 
     private static final int ROUNDS = 3;
 
     @Test
-    void losesNoAcknowledgedRowWhenPostmasterDiesOnLiveHost(KafkaBroker broker) throws InterruptedException {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            first.server.execute("CREATE TABLE t (n bigint)");
-            long rows = 0;
-            TestNode primary = first;
-            TestNode standby = second;
-            for (int round = 1; round <= ROUNDS; round++) {
-                Writer writer = Writer.into(primary);
-                writer.awaitMore(200);
-                // the standby stops receiving while the primary keeps acknowledging commits
-                standby.server.execute("ALTER SYSTEM SET primary_conninfo = ''");
-                standby.server.execute("SELECT pg_reload_conf()");
-                writer.awaitMore(50);
-                Lsn oldEnd = Lsn.parse(primary.server.query("SELECT pg_current_wal_flush_lsn()"));
-                primary.server.killPostmaster();
-                writer.join();
+    @Tag("features")
+    void losesNoAcknowledgedRowWhenPostmasterDiesOnLiveHost(TestCluster cluster) throws InterruptedException {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        first.server.execute("CREATE TABLE t (n bigint)");
+        long rows = 0;
+        TestNode primary = first;
+        TestNode standby = second;
+        for (int round = 1; round <= ROUNDS; round++) {
+            Writer writer = Writer.into(primary);
+            writer.awaitMore(200);
+            // the standby stops receiving while the primary keeps acknowledging commits
+            standby.set("primary_conninfo = ''");
+            writer.awaitMore(50);
+            Lsn oldEnd = Lsn.parse(primary.server.query("SELECT pg_current_wal_flush_lsn()"));
+            primary.server.killPostmaster();
+            writer.join();
 
-                Term term = cluster.view().term();
-                cluster.await(primary.id.value(), beat -> beat.releases(term));
-                // WAL of an older timeline is not served as the tail
-                HttpResponse<String> older = primary.getAsPeer("/wal?from=0/3000000&timeline=1");
-                assertThat(older.statusCode()).isEqualTo(409);
-                assertThat(older.body()).contains("this node's WAL ends on timeline " + (round + 1));
-                cluster.freeze(true, 1);
-                cluster.promote(standby.id.value(), primary);
-                assertThat(cluster.awaitEvent(standby.id.value(), EventKind.STANDBY_PROMOTE)
-                                .outcome()
-                                .data())
-                        .containsKey("tail_bytes");
-                // the repeated promise shows the failover service where the new timeline starts
-                FreezeAnswer.Position extended = Objects.requireNonNull(
-                        cluster.promises(term.next()).getLast().position());
-                assertThat(extended.furthest()).isGreaterThanOrEqualTo(oldEnd);
-                long written = rows + writer.acknowledged();
-                rows = Long.parseLong(standby.server.query("SELECT count(*) FROM t"));
-                assertThat(rows).isBetween(written, written + 1);
-                cluster.await(primary.id.value(), TestCluster::streams);
-                TestNode swap = primary;
-                primary = standby;
-                standby = swap;
-            }
+            Term term = cluster.view().term();
+            cluster.await(primary.id.value(), beat -> beat.releases(term));
+            // WAL of an older timeline is not served as the tail
+            HttpResponse<String> older = primary.getAsPeer("/wal?from=0/3000000&timeline=1");
+            assertThat(older.statusCode()).isEqualTo(409);
+            assertThat(older.body()).contains("this node's WAL ends on timeline " + (round + 1));
+            cluster.freeze(true, 1);
+            cluster.promote(standby.id.value(), primary);
+            assertThat(cluster.awaitEvent(standby.id.value(), EventKind.STANDBY_PROMOTE)
+                            .data())
+                    .containsKey("tail_bytes");
+            // the repeated promise shows the failover service where the new timeline starts
+            FreezeAnswer.Position extended = Objects.requireNonNull(
+                    cluster.promises(term.next()).getLast().position());
+            assertThat(extended.furthest()).isGreaterThanOrEqualTo(oldEnd);
+            long written = rows + writer.acknowledged();
+            rows = Long.parseLong(standby.server.query("SELECT count(*) FROM t"));
+            assertThat(rows).isBetween(written, written + 1);
+            cluster.await(primary.id.value(), TestCluster::streams);
+            TestNode swap = primary;
+            primary = standby;
+            standby = swap;
         }
+        assertReleasesTermWithoutRequiredTail(cluster, primary, standby);
     }
 
     /// WAL contains table data, and the fetched WAL is replayed.
@@ -77,42 +72,30 @@ class TailRescueTest {
         try (TestCluster cluster = new TestCluster(broker)) {
             TestNode first = cluster.primary(1, secret);
             TestNode second = cluster.standby(2, secret);
-            Term term = cluster.view().term();
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(term));
+            cluster.crashPostmaster(first);
             assertThat(first.getAsPeer("/wal?from=0/3000000").statusCode()).isEqualTo(403);
 
             cluster.freeze(true, 1);
             cluster.promote(second.id.value(), first);
-            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE)
-                            .outcome()
-                            .data())
-                    .containsKey("tail_bytes");
+            assertThat(cluster.awaitEvent(2, EventKind.STANDBY_PROMOTE).data()).containsKey("tail_bytes");
         }
     }
 
-    @Test
-    void releasesTermIfRequiredTailCannotBeFetched(KafkaBroker broker) {
-        try (TestCluster cluster = new TestCluster(broker)) {
-            TestNode first = cluster.primary(1);
-            TestNode second = cluster.standby(2);
-            Term lost = cluster.view().term();
-            first.server.killPostmaster();
-            cluster.await(1, beat -> beat.releases(lost));
-            cluster.freeze(true, 1);
-            Term next = lost.next();
-            // nothing listens on port 1
-            cluster.choose(2, new Decision.Tail(first.id, "http://127.0.0.1:1", 2_000, true));
+    private static void assertReleasesTermWithoutRequiredTail(
+            TestCluster cluster, TestNode primary, TestNode candidate) {
+        Term lost = cluster.view().term();
+        cluster.crashPostmaster(primary);
+        cluster.freeze(candidate);
+        Term next = lost.next();
+        // nothing listens on port 1
+        cluster.choose(candidate.id.value(), new Decision.Tail(primary.id, "http://127.0.0.1:1", 2_000, true));
 
-            cluster.await(2, beat -> beat.releases(next));
-            assertThat(cluster.awaitEvent(2, EventKind.PROMOTE_ERROR).outcome().details())
-                    .contains("is required but could not be fetched");
-            cluster.await(2, beat -> beat.servesAs(Role.STANDBY));
-            // the heartbeat may predate the restart that released the term
-            await().atMost(Duration.ofMinutes(1))
-                    .ignoreExceptions()
-                    .until(() ->
-                            second.server.query("SELECT pg_is_in_recovery()").equals("t"));
-        }
+        cluster.await(candidate.id.value(), beat -> beat.releases(next));
+        assertThat(cluster.awaitEvent(candidate.id.value(), EventKind.PROMOTE_ERROR)
+                        .details())
+                .contains("is required but could not be fetched");
+        cluster.await(candidate.id.value(), beat -> beat.servesAs(Role.STANDBY));
+        // the heartbeat may predate the restart that released the term
+        candidate.awaitValue("SELECT pg_is_in_recovery()", "t");
     }
 }

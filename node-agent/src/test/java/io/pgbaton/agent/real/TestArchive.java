@@ -79,22 +79,9 @@ record TestArchive(Path directory) {
     }
 
     /// Cuts short the archiver's one-minute pause after a failure. A reload would not on PostgreSQL 13.
-    static void wakeArchiver(TestNode primary) throws IOException {
-        for (ProcessHandle child : ProcessHandle.of(primary.postmasterPid())
-                .orElseThrow()
-                .children()
-                .toList()) {
-            if (titleOf(child).contains("archiver")) {
-                primary.server.run("pg_ctl", "kill", "USR1", Long.toString(child.pid()));
-            }
-        }
-    }
-
-    private static String titleOf(ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-        } catch (IOException e) {
-            return ""; // The process has exited.
+    static void wakeArchiver(TestNode primary) {
+        for (long archiver : primary.server.processes().withTitle("postgres: archiver")) {
+            primary.server.run("pg_ctl", "kill", "USR1", Long.toString(archiver));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.pgbaton.agent.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
@@ -19,7 +22,10 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.ViewOffer;
+import io.pgbaton.contracts.request.CloneOptions;
+import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
@@ -46,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 final class TestCluster implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String WRITE_WAL =
+            "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'test', '')";
 
     final ClusterId id = new ClusterId("c" + UUID.randomUUID().toString().substring(0, 8));
     private final List<TestNode> nodes = new ArrayList<>();
@@ -61,6 +69,7 @@ final class TestCluster implements AutoCloseable {
 
     private final List<ClusterView.Opened> opened = new ArrayList<>();
     private @Nullable Timeline timeline;
+    private int requests;
     private ClusterView view = ClusterView.empty(id);
 
     TestCluster(KafkaBroker broker) {
@@ -139,14 +148,72 @@ final class TestCluster implements AutoCloseable {
 
     TestNode join(TestNode node) {
         int number = node.id.value();
-        node.startAgent();
-        await(number, beat -> beat.server().state() == io.pgbaton.contracts.report.ServerState.NO_DATA);
-        decide(new Decision.Clone(
-                id, version(), view.term(), node.id, view.primary().orElseThrow()));
+        startClone(node, CloneOptions.NONE);
+        await(number, beat -> beat.servesAs(Role.STANDBY));
+        // A standby streams once it has a message. Without new WAL, that is a keepalive 1.5 s later.
+        nodes.stream()
+                .filter(member -> view.isPrimary(member.id))
+                .forEach(primary -> primary.server.execute(WRITE_WAL));
         await(number, TestCluster::streams);
         change(view.term().value(), view.primary().orElseThrow().value(), new Phase.Steady());
         await(number, beat -> beat.standing().view() == version());
         return node;
+    }
+
+    /// Starts the agent of an empty node, and requests a clone of the primary.
+    void startClone(TestNode node, CloneOptions options) {
+        node.startAgent();
+        await(node.id.value(), beat -> beat.server().state() == ServerState.NO_DATA);
+        requestClone(node, options);
+    }
+
+    void requestClone(TestNode node, CloneOptions options) {
+        decide(new Decision.Clone(
+                id, version(), view.term(), node.id, view.primary().orElseThrow(), options, null));
+    }
+
+    void serve(TestNode node, ServiceAction action) {
+        Decision.Service service = new Decision.Service(action, new RequestId("service-" + ++requests));
+        decide(new Decision.Serve(id, version(), view.term(), node.id, service));
+    }
+
+    /// Kills and restarts the agent, and waits until it accepts commands.
+    void restartAgent(TestNode node) {
+        String boot = last(node.id.value()).beat().boot();
+        node.killAgent();
+        int logged = node.log().length();
+        node.startAgent();
+        await(
+                node.id.value(),
+                beat -> !beat.beat().boot().equals(boot)
+                        && node.log().indexOf("Caught up with the decision log", logged) >= 0);
+        await("the HTTP port").atMost(TIMEOUT).until(() -> node.log().indexOf("Started agent", logged) >= 0);
+    }
+
+    /// Kills the primary's postmaster, and waits until its agent has released the term.
+    void crashPostmaster(TestNode primary) {
+        primary.server.killPostmaster();
+        await(primary.id.value(), beat -> beat.releases(view.term()));
+    }
+
+    /// Waits until the node streams in the current term.
+    void awaitFollowing(int number) {
+        await(number, beat -> streams(beat) && beat.standing().term().equals(view.term()));
+    }
+
+    void awaitHeartbeats(int number, int count) {
+        long before = last(number).beat().sequence();
+        await(number, beat -> beat.beat().sequence() > before + count);
+    }
+
+    /// Whether the node is a primary that its agent can query.
+    static boolean isObservedPrimary(Heartbeat beat) {
+        return beat.servesAs(Role.PRIMARY) && beat.server().wal() != null;
+    }
+
+    static @Nullable String replayBlocker(Heartbeat beat) {
+        Heartbeat.Replication replication = beat.server().replication();
+        return replication == null ? null : replication.replayBlockedBy();
     }
 
     static boolean streams(Heartbeat beat) {
@@ -204,6 +271,15 @@ final class TestCluster implements AutoCloseable {
         openElection(released);
         await("promises").atMost(TIMEOUT).until(() -> promises(next).size() >= count);
         return promises(next);
+    }
+
+    /// Opens the election of the next term and waits for the promise of `candidate`.
+    Term freeze(TestNode candidate) {
+        Term next = openElection(true);
+        await(
+                candidate.id.value(),
+                _ -> promises(next).stream().map(FreezeAnswer::node).anyMatch(candidate.id::equals));
+        return next;
     }
 
     Term openElection(boolean released) {
@@ -266,11 +342,6 @@ final class TestCluster implements AutoCloseable {
         change(next.value(), number, new Phase.Steady());
     }
 
-    /// Publishes what a failover service would if it wrongly considered the old primary dead.
-    void promoteWithoutFreeze(int number) {
-        promote(number, null);
-    }
-
     List<FreezeAnswer> promises(Term term) {
         return kafka.answers().stream()
                 .filter(answer -> answer.term().equals(term) && answer.position() != null)
@@ -316,18 +387,21 @@ final class TestCluster implements AutoCloseable {
     Heartbeat await(int number, Predicate<Heartbeat> condition) {
         NodeId node = new NodeId(number);
         try {
-            await("node " + number)
+            return await("node " + number)
                     .atMost(TIMEOUT)
-                    .pollInterval(Duration.ofMillis(5))
-                    .until(() -> kafka.last(node).filter(condition).isPresent()
-                            && kafka.described(node).isPresent());
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(
+                            () -> kafka.described(node)
+                                    .flatMap(_ -> kafka.last(node))
+                                    .filter(condition),
+                            Optional::isPresent)
+                    .orElseThrow();
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
                     "Timed out waiting for node " + number + "; last heartbeat: " + kafka.last(node) + "\n"
                             + lastLogs(),
                     e);
         }
-        return kafka.last(node).orElseThrow();
     }
 
     private String lastLogs() {
@@ -353,9 +427,17 @@ final class TestCluster implements AutoCloseable {
         return kafka.described(new NodeId(number));
     }
 
-    ClusterEvent awaitEvent(int number, EventKind kind) {
+    ClusterEvent.Outcome awaitEvent(int number, EventKind kind) {
         await(kind.name()).atMost(TIMEOUT).until(() -> !events(number, kind).isEmpty());
-        return events(number, kind).getLast();
+        return events(number, kind).getLast().outcome();
+    }
+
+    /// Waits for an event whose details contain `text`.
+    void awaitEvent(int number, EventKind kind, String text) {
+        await(text)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(events(number, kind))
+                        .anyMatch(event -> event.outcome().details().contains(text)));
     }
 
     /// Returns the events deduplicated by ID, as consumers see them. A repeated event keeps its ID.

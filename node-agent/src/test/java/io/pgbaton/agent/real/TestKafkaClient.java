@@ -45,7 +45,6 @@ final class TestKafkaClient implements AutoCloseable {
     private final List<ClusterEvent> events = new CopyOnWriteArrayList<>();
     private final List<Decision> decisions = new CopyOnWriteArrayList<>();
     private final String bootstrap;
-    private final Thread reader;
     private volatile boolean closing;
 
     TestKafkaClient(String bootstrap, ClusterId cluster) {
@@ -53,7 +52,7 @@ final class TestKafkaClient implements AutoCloseable {
         this.bootstrap = bootstrap;
         this.producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", bootstrap), new ByteArraySerializer(), new ByteArraySerializer());
-        this.reader = Thread.ofPlatform().daemon().start(() -> read(bootstrap));
+        Thread.ofPlatform().daemon().start(() -> read(bootstrap));
     }
 
     void send(Topic topic, Object value) {
@@ -175,12 +174,8 @@ final class TestKafkaClient implements AutoCloseable {
 
     @Override
     public void close() {
+        // The reader closes its consumer in the background, because that waits for the broker.
         closing = true;
-        try {
-            reader.join(Duration.ofSeconds(10));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
         producer.close(Duration.ofSeconds(5));
     }
 }

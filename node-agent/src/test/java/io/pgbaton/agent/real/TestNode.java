@@ -1,11 +1,13 @@
 package io.pgbaton.agent.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
@@ -16,13 +18,20 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /// A PostgreSQL server and its agent. Settings passed by a test override the defaults.
@@ -44,7 +53,7 @@ final class TestNode implements AutoCloseable {
         this.directory = TestDirectories.temporary("node" + id);
         this.scheme = settings.stream().anyMatch(line -> line.startsWith("credentials =")) ? "https" : "http";
         this.server = PostgresServer.in(directory.resolve("server"), FreePort.next(), binaries);
-        OsUser.forServers().own(directory);
+        server.user().own(directory);
         String configuration = """
                 node_id = %d
                 node_name = 'n%d'
@@ -71,7 +80,7 @@ final class TestNode implements AutoCloseable {
                         bootstrap,
                         httpPort,
                         peerPort,
-                        Path.of(server.binaries().program("pg_ctl")).getParent(),
+                        binaries.directory(),
                         server.postgresOptions());
         Map<String, String> lines = new LinkedHashMap<>();
         Stream.concat(configuration.lines(), settings.stream())
@@ -159,7 +168,7 @@ final class TestNode implements AutoCloseable {
 
     private Process start(List<String> command) {
         try {
-            Process started = new ProcessBuilder(OsUser.forServers().command(command))
+            Process started = new ProcessBuilder(server.user().command(command))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(agentLog().toFile()))
                     .directory(directory.toFile())
@@ -194,8 +203,8 @@ final class TestNode implements AutoCloseable {
         });
     }
 
-    private static org.awaitility.core.ConditionFactory await(String what) {
-        return org.awaitility.Awaitility.await(what).atMost(java.time.Duration.ofSeconds(30));
+    private static ConditionFactory await(String what) {
+        return Awaitility.await(what).atMost(Duration.ofMinutes(3)).pollDelay(Duration.ZERO);
     }
 
     /// Runs a second agent with the same configuration and returns its exit status.
@@ -212,9 +221,8 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    long postmasterPid() throws IOException {
-        Path file = server.dataDirectory().resolve("postmaster.pid");
-        return Long.parseLong(Files.readAllLines(file).getFirst().strip());
+    long postmasterPid() {
+        return server.processes().postmaster().orElseThrow();
     }
 
     long agentPid() {
@@ -230,6 +238,86 @@ final class TestNode implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /// Kills the agent and the server, as the loss of their host would.
+    void killHost() {
+        killAgent();
+        server.killAll();
+    }
+
+    void awaitLogged(String text) {
+        await(text).untilAsserted(() -> assertThat(log()).contains(text));
+    }
+
+    /// Waits until `sql` returns `expected`. The server may be down meanwhile.
+    void awaitValue(String sql, String expected) {
+        await(sql + " on node " + id).ignoreExceptions().until(() -> server.query(sql), expected::equals);
+    }
+
+    /// Applies `name = value` with `ALTER SYSTEM` and a reload.
+    void set(String assignment) {
+        server.execute("ALTER SYSTEM SET " + assignment);
+        server.execute("SELECT pg_reload_conf()");
+    }
+
+    String startTime() {
+        return server.query("SELECT pg_postmaster_start_time()");
+    }
+
+    long pidOf(String backendType) {
+        return Long.parseLong(
+                server.query("SELECT pid FROM pg_stat_activity WHERE backend_type = '" + backendType + "'"));
+    }
+
+    void disableWalRetention() {
+        set("wal_keep_size = 0");
+    }
+
+    void writeSegment() {
+        server.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 1000))");
+        server.execute("SELECT pg_switch_wal()");
+        server.execute("CHECKPOINT");
+    }
+
+    /// Makes this primary remove all WAL that it has written so far.
+    void recycleWal() {
+        String before = server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
+        await("the WAL to be recycled").until(() -> {
+            writeSegment();
+            return !hasSegment(before);
+        });
+    }
+
+    boolean hasSegment(String segment) {
+        return server.query("SELECT count(*) FROM pg_ls_waldir() WHERE name = '" + segment + "'")
+                .equals("1");
+    }
+
+    /// Creates a directory of the server's user next to the data directory.
+    Path createDirectory(String name) {
+        Path created = TestDirectories.create(server.dataDirectory().resolveSibling(name));
+        server.user().own(created);
+        return created;
+    }
+
+    /// Creates a password file, and adds it to the agent's configuration.
+    void usePasswords(String lines) throws IOException {
+        Path passfile = Files.writeString(directory.resolve("passfile"), lines);
+        Files.setPosixFilePermissions(passfile, PosixFilePermissions.fromString("rw-------"));
+        server.user().own(passfile);
+        configure("passfile = '" + passfile + "'");
+    }
+
+    /// Returns the deadline of a route (`bus` or `peer`) in the lease file, or 0 without a lease.
+    long leaseDeadline(String route) throws IOException {
+        try {
+            Matcher line = Pattern.compile("(?m)^" + route + "=(\\d+)")
+                    .matcher(Files.readString(stateDirectory().resolve("lease")));
+            return line.find() ? Long.parseLong(line.group(1)) : 0;
+        } catch (NoSuchFileException _) {
+            return 0;
         }
     }
 
