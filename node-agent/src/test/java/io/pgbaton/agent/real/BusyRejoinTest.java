@@ -121,7 +121,6 @@ class BusyRejoinTest {
         TestNode second = cluster.standby(2);
         first.disableWalRetention();
         second.set("wal_keep_size = '16MB'");
-        first.awaitValue(RETAINING, "0");
         writeSegments(first, 3);
         // This checkpoint recycles the old primary's copy of the last common one.
         divergeAndFailOver(cluster, first, second, "CREATE TABLE lost (); CHECKPOINT");

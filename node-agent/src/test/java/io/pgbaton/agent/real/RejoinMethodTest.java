@@ -24,7 +24,7 @@ class RejoinMethodTest {
     void rejoinsByMethodThatWorks(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
-        first.set("wal_keep_size = 0");
+        first.disableWalRetention();
         first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
         rejoinWhenUpstreamLacksWal(cluster, first, second);
@@ -38,7 +38,7 @@ class RejoinMethodTest {
             first.server.execute("INSERT INTO t VALUES (2)");
             first.server.execute("SELECT pg_switch_wal()");
         }
-        first.server.execute("CHECKPOINT");
+        first.recycleWal();
         second.startAgent();
         awaitRejoins(cluster, 2, 1);
         ClusterEvent event = cluster.events(2, EventKind.NODE_REJOIN).getLast();

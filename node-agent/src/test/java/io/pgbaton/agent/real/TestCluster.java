@@ -151,11 +151,12 @@ final class TestCluster implements AutoCloseable {
         startClone(node, CloneOptions.NONE);
         await(number, beat -> beat.servesAs(Role.STANDBY));
         // A standby streams once it has a message. Without new WAL, that is a keepalive 1.5 s later.
-        nodes.stream()
-                .filter(member -> view.isPrimary(member.id))
-                .forEach(primary -> primary.server.execute(WRITE_WAL));
+        nodes.stream().filter(member -> view.isPrimary(member.id)).forEach(member -> member.server.execute(WRITE_WAL));
         await(number, TestCluster::streams);
-        change(view.term().value(), view.primary().orElseThrow().value(), new Phase.Steady());
+        // The primary's agent would retain WAL for a member that it has not yet seen streaming (rule R3).
+        int primary = view.primary().orElseThrow().value();
+        awaitHeartbeats(primary, 1);
+        change(view.term().value(), primary, new Phase.Steady());
         await(number, beat -> beat.standing().view() == version());
         return node;
     }

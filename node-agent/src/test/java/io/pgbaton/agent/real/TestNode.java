@@ -273,6 +273,7 @@ final class TestNode implements AutoCloseable {
 
     void disableWalRetention() {
         set("wal_keep_size = 0");
+        awaitValue("SELECT count(*) FROM pg_replication_slots WHERE temporary", "0");
     }
 
     void writeSegment() {
