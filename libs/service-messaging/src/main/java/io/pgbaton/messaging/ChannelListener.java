@@ -3,8 +3,7 @@ package io.pgbaton.messaging;
 import java.time.Duration;
 
 /// Receives state changes of the channels of [ReconnectingKafkaConnector]. Methods are called on the channels' threads
-/// and must
-/// not block.
+/// and must not block.
 public interface ChannelListener {
 
     /// The channel is about to create a consumer for the topic with this ID. It reopens if the ID changes.

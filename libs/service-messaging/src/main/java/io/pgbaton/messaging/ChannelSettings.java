@@ -2,6 +2,7 @@ package io.pgbaton.messaging;
 
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.service.ServiceCredentials;
 import io.smallrye.reactive.messaging.ClientCustomizer;
 import jakarta.enterprise.context.ApplicationScoped;

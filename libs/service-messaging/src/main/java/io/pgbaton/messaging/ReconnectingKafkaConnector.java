@@ -1,5 +1,6 @@
 package io.pgbaton.messaging;
 
+import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.service.SteadyClock;
 import io.quarkus.runtime.ShutdownEvent;
 import io.smallrye.mutiny.Multi;
@@ -41,7 +42,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 /// `@Incoming` methods receive `ConsumerRecords<byte[], byte[]>`, one batch at a time. The next batch is delivered
 /// when the previous one is acknowledged; in the meantime the consumer pauses and keeps its position.
 ///
-/// A channel also reopens with a new client when its topic is deleted or gets a new ID ([TopicInspector]).
+/// A channel also reopens with a new client when its topic is deleted or gets a new ID ([TopicInspector]). The old
+/// client could ignore partitions of the new topic, and `smallrye-kafka` never replaces a client (decision 0026).
 ///
 /// In addition to the `smallrye-kafka` attributes, a channel that reads all partitions without a consumer group has
 /// the attribute `from` ([ReadFrom]).

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.kafka;
 
-import io.pgbaton.messaging.TopicInspector;
+import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.messaging.TopicReplacedException;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.StoredOffsets.Span;

@@ -8,7 +8,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.kafka.KafkaEndpoint;
-import io.pgbaton.messaging.TopicInspector;
+import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;

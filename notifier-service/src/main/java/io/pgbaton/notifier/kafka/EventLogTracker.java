@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.kafka;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.messaging.TopicInspector;
+import io.pgbaton.kafka.TopicInspector;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;

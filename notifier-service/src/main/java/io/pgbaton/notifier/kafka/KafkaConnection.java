@@ -5,7 +5,7 @@ import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.Producers;
-import io.pgbaton.messaging.TopicInspector;
+import io.pgbaton.kafka.TopicInspector;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.StartOffsets;
-import io.pgbaton.messaging.TopicInspector;
+import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.notifier.dispatch.OffsetTracker;
 import io.pgbaton.notifier.incident.EventPosition;
 import java.time.Duration;

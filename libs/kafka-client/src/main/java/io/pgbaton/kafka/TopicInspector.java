@@ -1,7 +1,5 @@
-package io.pgbaton.messaging;
+package io.pgbaton.kafka;
 
-import io.pgbaton.kafka.ClientSettings;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
