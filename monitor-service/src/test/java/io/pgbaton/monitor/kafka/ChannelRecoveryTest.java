@@ -29,25 +29,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Tests recovery from database and Kafka failures. Each record must be stored once, and readiness must reflect
 /// whether the live state is current.
 @QuarkusTest
 @QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class ChannelRecoveryTest {
 
@@ -58,10 +55,14 @@ class ChannelRecoveryTest {
     private static final String GROUP = "pgbaton-monitor-history-heartbeats";
     private static final int CLUSTERS = 12;
 
-    /// Accumulates across tests, so that later tests also detect lost rows.
-    private static long roundsSent;
+    private static final AtomicInteger TESTS = new AtomicInteger();
+
+    /// Each test counts the rows of its own clusters.
+    private final String prefix = "test" + TESTS.incrementAndGet() + "-";
+
+    private long roundsSent;
     /// The number of heartbeats with an out-of-range value, which are still stored.
-    private static long outOfRangeRows;
+    private long outOfRangeRows;
 
     @TestHTTPResource("/q/health/ready")
     @SuppressWarnings("NullAway.Init")
@@ -87,30 +88,27 @@ class ChannelRecoveryTest {
         });
     }
 
-    private static void sendHeartbeats(int times) {
-        try (TestPublisher bus =
-                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+    private void sendHeartbeats(int times) {
+        try (TestPublisher bus = publisher()) {
             for (int time = 0; time < times; time++) {
                 roundsSent++;
                 for (int cluster = 0; cluster < CLUSTERS; cluster++) {
-                    bus.publish(Node.of("lasting-" + cluster, 2).standby(roundsSent, 1, 8_000, 7_000));
+                    bus.publish(Node.of(prefix + cluster, 2).standby(roundsSent, 1, 8_000, 7_000));
                 }
             }
         }
     }
 
-    private static void awaitAllRows() {
+    private void awaitAllRows() {
         await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(DedicatedKafkaAndHistory.history()
-                                .query("SELECT count(*) FROM repmgr.samples WHERE cluster LIKE 'lasting-%'"))
+                                .query("SELECT count(*) FROM repmgr.samples WHERE cluster LIKE '" + prefix + "%'"))
                         .isEqualTo(Long.toString(roundsSent * CLUSTERS + outOfRangeRows)));
     }
 
     private static Set<String> members() throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                DedicatedKafkaAndHistory.broker().bootstrapServers()))) {
+        try (Admin admin = admin()) {
             return admin.describeConsumerGroups(List.of(GROUP)).all().get().values().stream()
                     .flatMap(group -> group.members().stream())
                     .map(MemberDescription::consumerId)
@@ -118,10 +116,17 @@ class ChannelRecoveryTest {
         }
     }
 
-    @Test
-    @Order(1)
-    void becomesReadyOnceTopicsExist() {
-        assertThat(readiness().statusCode()).isEqualTo(503);
+    private static TestPublisher publisher() {
+        return new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers());
+    }
+
+    private static Admin admin() {
+        return Admin.create(
+                Map.of("bootstrap.servers", DedicatedKafkaAndHistory.broker().bootstrapServers()));
+    }
+
+    @BeforeEach
+    void storeFirstRows() {
         KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 6);
         awaitReadiness(200);
         sendHeartbeats(20);
@@ -130,7 +135,6 @@ class ChannelRecoveryTest {
     }
 
     @Test
-    @Order(2)
     void longDatabaseOutageLosesNoRowsOrGroupMembership() throws Exception {
         PostgresServer history = DedicatedKafkaAndHistory.history();
         Set<String> before = members();
@@ -148,19 +152,17 @@ class ChannelRecoveryTest {
     }
 
     @Test
-    @Order(3)
     void poisonRecordDoesNotBlockPartition() {
         String heartbeat =
                 new String(JsonCodec.write(Node.of("poisoned", 2).standby(1, 1, 8_000, 7_000)), StandardCharsets.UTF_8);
-        try (TestPublisher bus =
-                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus = publisher()) {
             for (int cluster = 0; cluster < CLUSTERS; cluster++) {
-                bus.send(Topic.HEARTBEATS, "lasting-" + cluster, new byte[] {'{', 0, 1});
+                bus.send(Topic.HEARTBEATS, prefix + cluster, new byte[] {'{', 0, 1});
                 // PostgreSQL cannot store a timestamp that far in the past.
                 String impossible = heartbeat
-                        .replace("poisoned", "lasting-" + cluster)
+                        .replace("poisoned", prefix + cluster)
                         .replace("\"lagMillis\":12", "\"lagMillis\":" + Long.MAX_VALUE);
-                bus.send(Topic.HEARTBEATS, "lasting-" + cluster, impossible.getBytes(StandardCharsets.UTF_8));
+                bus.send(Topic.HEARTBEATS, prefix + cluster, impossible.getBytes(StandardCharsets.UTF_8));
                 outOfRangeRows++;
             }
         }
@@ -171,7 +173,6 @@ class ChannelRecoveryTest {
     }
 
     @Test
-    @Order(4)
     void isNotReadyDuringBrokerOutageAndRecovers() {
         DedicatedKafkaAndHistory.broker().kill();
         awaitReadiness(503);
@@ -183,7 +184,6 @@ class ChannelRecoveryTest {
     }
 
     @Test
-    @Order(5)
     void survivesRebalanceDuringBatch() {
         PostgresServer history = DedicatedKafkaAndHistory.history();
         history.pause();
@@ -214,34 +214,31 @@ class ChannelRecoveryTest {
     }
 
     @Test
-    @Order(6)
     void rereadsRecordsLostByDatabase() {
         DedicatedKafkaAndHistory.history()
-                .execute("TRUNCATE repmgr.samples; DELETE FROM repmgr.positions WHERE topic = 'pgbaton.heartbeats'");
+                .execute(
+                        "TRUNCATE repmgr.samples; DELETE FROM repmgr.positions WHERE topic LIKE 'pgbaton.heartbeats%'");
         sendHeartbeats(1);
 
         awaitAllRows();
     }
 
     @Test
-    @Order(7)
     void historyAndViewsResumeAfterKafkaComesBackEmpty() {
         ClusterView restored = Views.steady("restored", 1, 1);
         ClusterEvent resent = event("resent");
-        try (TestPublisher bus =
-                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        try (TestPublisher bus = publisher()) {
             bus.publish(Views.labelled(restored, Map.of()));
             bus.publish(event("first"));
             bus.publish(resent);
         }
         awaitEvents("first,resent");
-        awaitStatus("\"viewVersion\":8");
+        awaitStatus("restored", "\"viewVersion\":8");
 
         DedicatedKafkaAndHistory.restartBrokerEmpty();
         KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 4);
-        awaitStatus("Automatic failover is unavailable");
-        try (TestPublisher bus =
-                new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers())) {
+        awaitStatus("restored", "Automatic failover is unavailable");
+        try (TestPublisher bus = publisher()) {
             bus.publish(restored);
             bus.publish(event("second"));
             bus.publish(resent);
@@ -250,21 +247,51 @@ class ChannelRecoveryTest {
 
         awaitAllRows();
         awaitEvents("first,resent,second");
-        assertThat(awaitStatus("\"viewVersion\":7")).doesNotContain("Automatic failover is unavailable");
+        assertThat(awaitStatus("restored", "\"viewVersion\":7")).doesNotContain("Automatic failover is unavailable");
         awaitReadiness(200);
     }
 
+    /// The failover service enlarges a topic that Kafka auto-created with one partition. A consumer from before the
+    /// data loss would ignore the added partitions, because it remembers higher leader epochs for them.
     @Test
-    @Order(8)
-    void storesRecreatedLongerTopicOnce() throws Exception {
-        try (Admin admin = Admin.create(Map.of(
-                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
-                DedicatedKafkaAndHistory.broker().bootstrapServers()))) {
+    void readsPartitionsAddedAfterDataLoss() {
+        // raises the leader epochs
+        DedicatedKafkaAndHistory.broker().stop();
+        DedicatedKafkaAndHistory.startBroker();
+        sendHeartbeats(1);
+        awaitAllRows();
+        DedicatedKafkaAndHistory.restartBrokerEmpty();
+        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 1);
+        sendHeartbeats(1);
+        awaitAllRows();
+
+        KafkaTopics.moveByAddingPartitions(DedicatedKafkaAndHistory.broker().bootstrapServers(), "moved");
+
+        try (TestPublisher bus = publisher()) {
+            bus.publish(Views.steady("moved", 1, 1));
+        }
+        sendHeartbeats(3);
+
+        awaitAllRows();
+        awaitStatus("moved", "\"viewVersion\":7");
+    }
+
+    private static void recreateHeartbeatsTopic() throws Exception {
+        try (Admin admin = admin()) {
             admin.deleteTopics(List.of(Topic.HEARTBEATS.topicName())).all().get();
             await().atMost(TIMEOUT)
                     .until(() -> !admin.listTopics().names().get().contains(Topic.HEARTBEATS.topicName()));
         }
-        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 4);
+        KafkaTopics.createAll(DedicatedKafkaAndHistory.broker(), 6);
+    }
+
+    @Test
+    void storesRecreatedLongerTopicOnce() throws Exception {
+        recreateHeartbeatsTopic();
+        sendHeartbeats(3);
+        awaitAllRows();
+
+        recreateHeartbeatsTopic();
         sendHeartbeats(30);
 
         await().atMost(TIMEOUT)
@@ -292,8 +319,8 @@ class ChannelRecoveryTest {
                                 .isEqualTo(ids));
     }
 
-    private String awaitStatus(String expected) {
-        HttpRequest request = HttpRequest.newBuilder(ready.resolve("/api/v1/clusters/restored"))
+    private String awaitStatus(String cluster, String expected) {
+        HttpRequest request = HttpRequest.newBuilder(ready.resolve("/api/v1/clusters/" + cluster))
                 .build();
         return await().atMost(TIMEOUT)
                 .until(

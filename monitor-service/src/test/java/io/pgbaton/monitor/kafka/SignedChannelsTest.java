@@ -22,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Checks that the consumers of all channels verify signatures.
+/// Checks that all channels wait for their topics and verify signatures.
 @QuarkusTest
 @QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = RequiredSignatures.class, restrictToAnnotatedClass = true)
@@ -35,10 +35,16 @@ class SignedChannelsTest {
     @SuppressWarnings("NullAway.Init")
     LiveFleet fleet;
 
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    ReaderStatus status;
+
     @Test
     void dropsUnsignedRecords() throws Exception {
         String servers = DedicatedKafkaAndHistory.broker().bootstrapServers();
+        assertThat(status.isReady()).isFalse();
         KafkaTopics.createAll(servers, 1);
+        await().atMost(TIMEOUT).until(status::isReady);
         try (TestPublisher forger = new TestPublisher(servers);
                 KafkaProducer<byte[], byte[]> agent =
                         new KafkaProducer<>(ClientSettings.producer(RequiredSignatures.agent(servers), "agent"))) {
