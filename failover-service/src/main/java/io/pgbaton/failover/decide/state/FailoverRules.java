@@ -51,8 +51,8 @@ public record FailoverRules(
         }
     }
 
-    /// The limits of a switchover that is not forced: the WAL segments waiting to be archived (a clean shutdown
-    /// waits for all of them), the age of the oldest transaction, and the free bytes for WAL on the new primary.
+    /// The limits of a switchover that is not forced: the WAL segments waiting to be archived (the new primary
+    /// may no longer have them), the age of the oldest transaction, and the free bytes for WAL on the new primary.
     public record SwitchoverLimits(long archiveReady, Duration oldestTransaction, long spareWalBytes) {
 
         public static final SwitchoverLimits DEFAULT = new SwitchoverLimits(128, Duration.ofSeconds(60), 256L << 20);
