@@ -68,7 +68,7 @@ public final class WhileFreezing {
                     new DecisionBuilder.Justification(cause, "minimum-failover-interval no longer applies"));
             return;
         }
-        SilenceProof.prove(situation, draft, lease);
+        draft.proveSilence(lease);
         events.emitStartOnce(lease, mayChoose() && leaseEnd.extendedBy().isEmpty());
         markFirstPromise();
         recovery.track(draft);

@@ -55,7 +55,7 @@ public final class WhileHalted {
                         || AgentReplacement.isPrimaryReplaced(situation)
                         || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
         if (paused || !electable) {
-            SilenceProof.prove(situation, draft, lease);
+            draft.proveSilence(lease);
             RequestDispatcher.process(situation, draft);
             Membership.replaceAgents(situation, draft);
             return;

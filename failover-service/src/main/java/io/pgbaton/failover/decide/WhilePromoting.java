@@ -55,7 +55,7 @@ public final class WhilePromoting {
         switch (lease) {
             case LeaseStatus.Released _ -> reopenElection(Reason.PRIMARY_RELEASED);
             case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ -> reopenElection(Reason.PRIMARY_SILENT);
-            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Unproven _ -> draft.proveSilence(lease);
             case LeaseStatus.Running _ -> waitForPromotion();
         }
     }

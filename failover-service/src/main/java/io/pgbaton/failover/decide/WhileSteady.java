@@ -43,7 +43,7 @@ public final class WhileSteady {
         switch (lease) {
             case LeaseStatus.Released _ -> startFailover(Reason.PRIMARY_RELEASED);
             case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ -> startFailover(Reason.PRIMARY_SILENT);
-            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Unproven _ -> draft.proveSilence(lease);
             case LeaseStatus.Running _ ->
                 suspected()
                         .filter(_ -> FailoverHold.of(situation).isEmpty())

@@ -53,7 +53,7 @@ public final class WhileStopping {
             }
             case LeaseStatus.Lapsed _, LeaseStatus.NeverBegan _ ->
                 open(new Phase.Freezing(situation.nextTerm(), Reason.PRIMARY_SILENT, false, stopping.switchover()));
-            case LeaseStatus.Unproven _ -> SilenceProof.prove(situation, draft, lease);
+            case LeaseStatus.Unproven _ -> draft.proveSilence(lease);
             case LeaseStatus.Running _ -> waitForRelease();
         }
     }

@@ -239,11 +239,6 @@ public record NodeEvidence(
         return Optional.ofNullable(secondAgent).filter(second -> second.isActive(now));
     }
 
-    /// Whether the agent process has changed since `moment`.
-    public boolean hasNewAgentSince(MonotonicTime moment) {
-        return boots.changed() != null && boots.changed().compareTo(moment) > 0;
-    }
-
     /// Whether two agents use this node ID. No report under that ID can then be trusted.
     public boolean isDuplicate(MonotonicTime now) {
         return boots.isAlternating(now);

@@ -1,6 +1,9 @@
 package io.pgbaton.failover.kafka;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.credentials.signing.RecordSummary;
+import io.pgbaton.failover.run.RequestLedger;
 import io.pgbaton.kafka.StartOffsets;
 import io.pgbaton.kafka.VerifyingInterceptor;
 import java.time.Duration;
@@ -27,6 +30,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /// Reads all topics with one consumer, so that the decision thread sees a single order. After [#open], only [#poll]
 /// blocks; offsets are looked up in the background by [#offsets].
@@ -154,8 +158,7 @@ public final class LogReader implements AutoCloseable {
         };
         fetched.drain(READ_BUDGET, verifying);
         fetchedEvents.drain(eventsUrgent ? READ_BUDGET : EVENT_BUDGET, event -> {
-            if (takenOver.contains(heartbeatsOf(event.partition()))
-                    || ForeignEventFilter.isNeededByEveryInstance(event.value())) {
+            if (takenOver.contains(heartbeatsOf(event.partition())) || isNeededByEveryInstance(event.value())) {
                 verifying.accept(event);
             }
         });
@@ -281,5 +284,17 @@ public final class LogReader implements AutoCloseable {
     public void close() {
         offsets.close();
         consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+    }
+
+    /// Whether the event can affect a request's status or an explanation, which every instance serves. A malformed
+    /// event passes, so that it is counted. Only a partition's owner verifies the other events, because it reports
+    /// the forged ones (rule D3).
+    private static boolean isNeededByEveryInstance(byte @Nullable [] event) {
+        return RecordSummary.read(Topic.EVENTS, event)
+                .map(summary -> summary.answers()
+                        || EventKind.named(summary.type())
+                                .filter(kind -> kind == EventKind.DECISION_EXPLAINED || RequestLedger.mayComplete(kind))
+                                .isPresent())
+                .orElse(true);
     }
 }

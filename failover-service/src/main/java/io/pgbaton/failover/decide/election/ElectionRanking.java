@@ -1,7 +1,9 @@
 package io.pgbaton.failover.decide.election;
 
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.CandidateRanking;
@@ -16,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Ranks the responses to one election, with the limits and exclusions that apply to it (rule F5).
 record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswers answers, LeaseEndProof leaseEnd) {
@@ -25,7 +29,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
         long limit = situation.state().leaseHistory().isFullySynchronous()
                 ? Long.MAX_VALUE
                 : situation.rules().maximumLag();
-        return new CandidateRanking(limit, lag().end(), location(), initiator(), excluded()).rank(standbys);
+        return new CandidateRanking(limit, knownEnd(), location(), initiator(), excluded()).rank(standbys);
     }
 
     /// Ranks standbys and former primaries together, by WAL position.
@@ -45,7 +49,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
     RankingResult byPosition(List<Candidate> candidates, Map<NodeId, Disqualification> excluded) {
         return new CandidateRanking(
                         situation.rules().maximumLag(),
-                        lag().end(),
+                        knownEnd(),
                         location(),
                         new ElectionInitiator.ByOperator(null),
                         excluded)
@@ -66,7 +70,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
     }
 
     private Map<NodeId, Disqualification> excludedFormers() {
-        Map<NodeId, Disqualification> excluded = new HashMap<>(exclusions().refused(formerPrimaries()));
+        Map<NodeId, Disqualification> excluded = new HashMap<>(refused(formerPrimaries()));
         formerPrimaries().stream()
                 .filter(this::isLaggingFailedCandidate)
                 .forEach(former -> excluded.put(former.node(), Disqualification.LAG));
@@ -79,7 +83,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
                 && !former.node().equals(situation.lastWriter())
                 && situation.synchronousSets().isEmpty()
                 && !situation.isUnconfirmed(former.position().timeline())
-                && lag().end()
+                && knownEnd()
                         .filter(end -> end.bytesAheadOf(former.furthest())
                                 > situation.rules().maximumLag())
                         .isPresent();
@@ -87,11 +91,11 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
 
     private Map<NodeId, Disqualification> excluded() {
         Map<NodeId, Disqualification> excluded = new HashMap<>();
-        if (isAutomatic() && lag().isUnknown()) {
+        if (isAutomatic() && isLagUnknown()) {
             answers.promised().forEach(standby -> excluded.put(standby.node(), Disqualification.LAG_UNKNOWN));
         }
-        excluded.putAll(exclusions().refused(answers.promised()));
-        excluded.putAll(exclusions().byOrders(answers.promised()));
+        excluded.putAll(refused(answers.promised()));
+        excluded.putAll(excludedByOrders(answers.promised()));
         excluded.putAll(proof().excluded());
         excluded.putAll(leaseEnd.excluded(answers.promised()));
         return excluded;
@@ -113,19 +117,75 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
         return CommitProof.in(situation, freezing, answers);
     }
 
-    private LagReference lag() {
-        return new LagReference(situation, freezing);
-    }
-
-    private CandidateExclusions exclusions() {
-        return new CandidateExclusions(situation, freezing, isAutomatic());
-    }
-
     private String location() {
         return situation
                 .view()
                 .member(situation.primary())
                 .map(member -> member.profile().election().location())
                 .orElse("");
+    }
+
+    /// The WAL position against which the candidates' lag is measured (rule F5b). After a failed promotion this is
+    /// still the position of the last writable primary, unless an administrator overrode it.
+    private Optional<Lsn> knownEnd() {
+        NodeId lastWriter =
+                freezing.switchover() != null && freezing.switchover().inEmergency() ? null : situation.lastWriter();
+        return Stream.concat(Stream.of(situation.primary()), Stream.ofNullable(lastWriter))
+                .flatMap(node -> situation.knownEnd(node).stream())
+                .reduce(Lsn::furthest);
+    }
+
+    /// Synchronous standbys need no reference: they have every acknowledged commit.
+    private boolean isLagUnknown() {
+        return knownEnd().isEmpty()
+                && situation
+                        .view()
+                        .policy()
+                        .commitsWaitFor()
+                        .filter(set -> set.required() > 0)
+                        .isEmpty();
+    }
+
+    /// Returns the candidates that their agents rejected. An operator's request overrides the validation command
+    /// (rule F5), but not a promotion blocker.
+    private Map<NodeId, Disqualification> refused(List<Candidate> candidates) {
+        Map<NodeId, Disqualification> refused = new HashMap<>();
+        candidates.stream().filter(Candidate::refused).map(Candidate::node).forEach(node -> {
+            if (situation.of(node).promotionBlocker().isPresent()) {
+                refused.put(node, Disqualification.PROMOTION_BLOCKED);
+            } else if (isAutomatic()) {
+                refused.put(node, Disqualification.REFUSED_BY_VALIDATION);
+            }
+        });
+        return refused;
+    }
+
+    /// Returns the standbys that have priority 0, are evacuated or are at the standby site (rules P4, P5). They can
+    /// still be voters, for example in strict synchronous mode.
+    private Map<NodeId, Disqualification> excludedByOrders(List<Candidate> standbys) {
+        Map<NodeId, Disqualification> excluded = new HashMap<>();
+        if (!isAutomatic() && freezing.cause() != Reason.SWITCHOVER_REQUESTED) {
+            return excluded;
+        }
+        ClusterView view = situation.view();
+        boolean switchesSite = !isAutomatic()
+                && Optional.ofNullable(freezing.switchover())
+                        .map(Phase.Switchover::to)
+                        .filter(view::isAtStandbySite)
+                        .isPresent();
+        standbys.stream()
+                .map(Candidate::node)
+                .filter(node -> !node.equals(situation.lastWriter()))
+                .forEach(node -> {
+                    if (view.isEvacuated(node)) {
+                        excluded.put(node, Disqualification.EVACUATED);
+                    } else if (view.isAtStandbySite(node) && !switchesSite) {
+                        excluded.put(node, Disqualification.STANDBY_SITE);
+                    }
+                });
+        standbys.stream()
+                .filter(standby -> standby.profile().election().priority() == 0)
+                .forEach(standby -> excluded.put(standby.node(), Disqualification.PRIORITY_ZERO));
+        return excluded;
     }
 }

@@ -4,7 +4,11 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.vitals.ServerVitals;
+import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
@@ -15,6 +19,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Checks, before anything is stopped, whether a switchover can complete without data loss.
+///
+/// Conditions that make it slow or harmful come from the readiness that agents report every ten seconds. A missing
+/// report, from an older agent or a server that has just started, is not an obstacle.
 record SwitchoverCheck(Situation situation, Request.Switchover wish) {
 
     Feasibility check() {
@@ -66,7 +73,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (!situation.isReporting(primary) || !situation.of(primary).is(NodeCondition.WRITABLE)) {
             return notYet("primary " + situation.primaryName() + " is unhealthy");
         }
-        Optional<String> obstacle = wish.byForce() ? Optional.empty() : new SwitchoverObstacles(situation).find();
+        Optional<String> obstacle = wish.byForce() ? Optional.empty() : primaryObstacle();
         if (obstacle.isPresent()) {
             return notYet(obstacle.get() + "; use --force to switch over anyway");
         }
@@ -131,9 +138,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
             return Optional.of(name + " is " + lag.bytes() + " bytes behind, above the limit of "
                     + situation.rules().maximumLag());
         }
-        return new SwitchoverObstacles(situation)
-                .find(member.node(), wish.byForce())
-                .or(() -> synchronousObjection(member.node()));
+        return candidateObstacle(member.node()).or(() -> synchronousObjection(member.node()));
     }
 
     /// The election would resume the old primary after a needless outage (rule F5).
@@ -157,8 +162,7 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
                 first + "stop " + situation.primaryName() + " cleanly, after a checkpoint",
                 "promote " + target + " under term " + situation.nextTerm(),
                 "make the other standbys follow it, and rejoin " + situation.primaryName() + " as a standby"));
-        candidates.forEach(
-                node -> new SwitchoverObstacles(situation).lostSlots(node).ifPresent(steps::add));
+        candidates.forEach(node -> lostSlots(node).ifPresent(steps::add));
         return new Feasibility.Possible(steps);
     }
 
@@ -168,5 +172,90 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
 
     private static Feasibility refused(String why) {
         return new Feasibility.Refused(Reason.SWITCHOVER_REFUSED, why);
+    }
+
+    /// Returns a condition on the primary that would delay a clean shutdown or abort work.
+    private Optional<String> primaryObstacle() {
+        FailoverRules.SwitchoverLimits limits = situation.rules().options().switchoverLimits();
+        String name = situation.primaryName();
+        Optional<Readiness> primary = situation.of(situation.primary()).readiness();
+        if (primary.isEmpty()) {
+            return Optional.empty();
+        }
+        Readiness ready = primary.get();
+        Long waiting = ready.archiveReady();
+        if (waiting != null && waiting > limits.archiveReady()) {
+            return Optional.of(waiting + " WAL segments of " + name + " are waiting to be archived (the limit is "
+                    + limits.archiveReady() + "), and the new primary may no longer have them");
+        }
+        if (ready.preparedTransactions() > 0) {
+            return Optional.of(name + " has " + ready.preparedTransactions()
+                    + " prepared transactions that would stay open; commit them or roll them back");
+        }
+        long seconds = ready.oldestTransactionMillis() / 1_000;
+        return seconds >= limits.oldestTransaction().toSeconds()
+                ? Optional.of("a transaction on " + name + " has been open for " + seconds + " s and would be aborted")
+                : Optional.empty();
+    }
+
+    /// Returns a resource that the candidate lacks as a primary. Forcing the switchover does not override a lack of
+    /// WAL senders or replication slots.
+    private Optional<String> candidateObstacle(NodeId candidate) {
+        String name = situation.name(candidate);
+        Optional<String> blocker = situation.of(candidate).promotionBlocker();
+        if (blocker.isPresent()) {
+            return Optional.of(name + " cannot be promoted: " + blocker.get());
+        }
+        Optional<Readiness.Spare> known = situation.of(candidate).readiness().map(Readiness::spare);
+        if (known.isEmpty()) {
+            return Optional.empty();
+        }
+        Readiness.Spare spare = known.get();
+        long followers = followers(candidate);
+        if (spare.walSenders() < followers) {
+            return Optional.of(name + " has " + spare.walSenders() + " free WAL senders for " + followers
+                    + " standbys; increase max_wal_senders");
+        }
+        if (spare.slots() < followers) {
+            return Optional.of(name + " has " + spare.slots() + " free replication slots for " + followers
+                    + " standbys; increase max_replication_slots");
+        }
+        long minimum = situation.rules().options().switchoverLimits().spareWalBytes();
+        return spare.walBytes() < minimum && !wish.byForce()
+                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than "
+                        + minimum + "; use --force to switch over anyway")
+                : Optional.empty();
+    }
+
+    /// Returns a warning that names the logical slots of the primary that `candidate` has no usable copy of.
+    private Optional<String> lostSlots(NodeId candidate) {
+        List<String> lost = vitals(situation.primary()).stream()
+                .flatMap(primary ->
+                        vitals(candidate).map(primary::logicalSlotsMissingOn).orElse(primary.logicalSlots()).stream())
+                .map(ServerVitals.LogicalSlot::name)
+                .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("warning: " + situation.name(candidate)
+                        + " has no usable copy of these logical replication slots, which are lost if it is promoted: "
+                        + String.join(", ", lost));
+    }
+
+    private Optional<ServerVitals> vitals(NodeId node) {
+        return situation.of(node).readiness().map(Readiness::vitals);
+    }
+
+    /// Counts the nodes that will start to stream from the candidate.
+    private long followers(NodeId candidate) {
+        return situation.view().members().stream()
+                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
+                .filter(member -> !member.node().equals(candidate))
+                .filter(member -> followsPrimary(member, candidate))
+                .count();
+    }
+
+    private boolean followsPrimary(ClusterView.Member member, NodeId candidate) {
+        return situation.view().isPrimary(member.node())
+                || (!candidate.equals(member.upstream()) && situation.primary().equals(member.upstream()));
     }
 }

@@ -54,7 +54,7 @@ public final class DecisionBuilder {
 
     public void change(ClusterView.Reign reign, Phase phase, List<ClusterView.Member> members, Justification why) {
         ClusterView view = situation.view();
-        String trace = new ChangeTrace(view).forPhase(phase);
+        String trace = nextTrace(view, phase);
         ClusterPolicy terms =
                 phase instanceof Phase.Steady ? LeaseTermsUpdate.standaloneIfAlone(policy, reign, members) : policy;
         ClusterView next = new ClusterView(view.cluster(), view.version() + 1, reign, phase, members, terms, trace);
@@ -133,8 +133,11 @@ public final class DecisionBuilder {
         settled.add(request);
     }
 
-    public void proveSilenceOf(NodeId node) {
-        barrier = node;
+    /// Requests a marker to prove that the primary is silent, unless one is pending (rule F2).
+    public void proveSilence(LeaseStatus lease) {
+        if (lease instanceof LeaseStatus.Unproven(boolean markerPending) && !markerPending) {
+            barrier = situation.primary();
+        }
     }
 
     public DecisionResult result() {
@@ -145,7 +148,7 @@ public final class DecisionBuilder {
         long version =
                 change == null ? situation.view().version() : change.view().version();
         commands.forEach(command -> decisions.add(command.apply(version)));
-        Optional<String> trace = new ChangeTrace(situation.view()).ofEvents(change);
+        Optional<String> trace = eventTrace();
         List<ClusterEvent> events = eventDrafts.stream()
                 .map(eventDraft ->
                         trace.map(one -> eventDraft.with(Traceparent.NAME, one)).orElse(eventDraft))
@@ -160,4 +163,26 @@ public final class DecisionBuilder {
 
     /// The reason code and the text that explain a view change.
     public record Justification(Reason reason, String explanation) {}
+
+    /// Each change of primary has one trace. The decision that starts the change creates its ID, and the views carry
+    /// it. An instance that takes over, and the agents that follow the new primary, add to the same trace.
+    private static @Nullable String nextTrace(ClusterView view, Phase next) {
+        return isSettled(view.phase()) && !isSettled(next)
+                ? Traceparent.of(view.cluster() + "|" + view.reign().systemId() + "|" + view.version())
+                        .toString()
+                : view.traceparent();
+    }
+
+    /// Returns the trace context for the events of a decision, or empty if the primary is not changing.
+    private Optional<String> eventTrace() {
+        ClusterView view = situation.view();
+        ClusterView next = change == null ? view : change.view();
+        return isSettled(view.phase()) && isSettled(next.phase())
+                ? Optional.empty()
+                : Optional.ofNullable(next.traceparent());
+    }
+
+    private static boolean isSettled(Phase phase) {
+        return phase instanceof Phase.Steady || phase instanceof Phase.Unregistered;
+    }
 }

@@ -3,7 +3,6 @@ package io.pgbaton.failover.decide.state;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
@@ -69,10 +68,6 @@ public record EventDraft(
 
     public EventDraft failed() {
         return withOutcome(new ClusterEvent.Outcome(false, outcome.severity(), outcome.details(), outcome.data()));
-    }
-
-    EventDraft withSeverity(Severity severity) {
-        return withOutcome(new ClusterEvent.Outcome(outcome.successful(), severity, outcome.details(), outcome.data()));
     }
 
     private EventDraft withOutcome(ClusterEvent.Outcome next) {
