@@ -67,8 +67,8 @@ class RandomWalkTest {
         for (int turn = 0; turn < 120; turn++) {
             injectFault(world, random);
             world.run(Duration.ofMillis(100 + random.nextInt(3000)));
-            assertLog(world.log, seed);
         }
+        assertLog(world.log, seed);
         assertOneNodePerTerm(world.log, seed);
 
         world.agents.values().forEach(RandomWalkTest::heal);
@@ -115,11 +115,11 @@ class RandomWalkTest {
         }
     }
 
+    /// Runs after every step, where an AssertJ description would cost as much as the step.
     private static void assertOneWriterAtMost(World world, long seed) {
-        assertThat(world.agents.values())
-                .as("writers, seed %d", seed)
-                .filteredOn(ScriptedAgent::isPrimary)
-                .hasSizeLessThan(2);
+        if (world.agents.values().stream().filter(ScriptedAgent::isPrimary).count() > 1) {
+            throw new AssertionError("Seed " + seed + " has several writers in " + world.view());
+        }
     }
 
     /// Terms and versions only increase, and each view is based on the previous one.
