@@ -6,10 +6,13 @@ import java.time.Duration;
 /// The metrics of the decision loop.
 public interface Meters {
 
-    /// Records the time from reading the input of a decision to the end of its transaction.
-    void decided(Duration latency);
+    /// Records nothing.
+    Meters NONE = new Meters() {};
 
-    void dropped();
+    /// Records the time from reading the input of a decision to the end of its transaction.
+    default void decided(Duration latency) {}
+
+    default void dropped() {}
 
     /// Records the time from the assignment of a partition to the end of its takeover.
     default void tookOver(Duration duration) {}

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("integration")
 class BrokerLimitsTest {
 
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -39,6 +38,7 @@ class BrokerLimitsTest {
     }
 
     @Test
+    @Tag("integration")
     void readsLimitsFromBroker(@TempDir Path directory) throws InterruptedException {
         BrokerSettings single = BrokerSettings.single(directory, FreePort.next(), FreePort.next());
         Map<String, String> limits =

@@ -10,7 +10,6 @@ import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.Producers;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,12 +57,10 @@ class AutoCreationTest {
         Thread second = Thread.ofPlatform().start(brokers.get(1)::start);
         brokers.getFirst().start();
         second.join();
-        KafkaSettings settings =
-                new KafkaSettings(KafkaEndpoint.plain(brokers.getFirst().bootstrapServers()), PARTITIONS);
+        KafkaSettings settings = InstanceMain.settings(brokers.getFirst(), PARTITIONS);
 
         try (Admin admin = Admin.create(settings.admin());
-                FailoverThread service =
-                        InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
+                FailoverThread service = InstanceMain.service(settings)) {
             try (KafkaProducer<byte[], byte[]> current = Producers.create(settings.producer());
                     KafkaProducer<byte[], byte[]> older = new KafkaProducer<>(settings.producer())) {
                 assertThatThrownBy(() -> current.partitionsFor(Topic.EVENTS.topicName()))

@@ -13,20 +13,18 @@ import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
-import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,40 +33,35 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class FailoverOverKafkaTest {
 
-    static final FailoverRules RULES = new FailoverRules(
-            Duration.ofSeconds(2),
-            0.01,
-            new FailoverRules.Timeouts(
-                    Duration.ofMillis(500), Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(2)),
-            16 << 20);
+    /// The tests share it, because Kafka delays the first rebalance of an empty group by three seconds. Each test has
+    /// its own cluster.
+    @SuppressWarnings("NullAway.Init")
+    private static FailoverThread service;
 
-    private final List<Duration> latencies = new CopyOnWriteArrayList<>();
+    private final KafkaBroker broker;
     private final KafkaSettings settings;
-    private FailoverThread service;
-    private KafkaProbe probe;
+    private final KafkaProbe probe;
 
     FailoverOverKafkaTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
-        this.service = newService();
+        this.broker = broker;
+        this.settings = InstanceMain.settings(broker, 4);
         this.probe = new KafkaProbe(settings);
     }
 
-    private FailoverThread newService() {
-        Meters meters = new Meters() {
-            @Override
-            public void decided(Duration latency) {
-                latencies.add(latency);
-            }
+    @BeforeAll
+    static void startService(KafkaBroker broker) {
+        service = InstanceMain.service(InstanceMain.settings(broker, 4));
+        service.start();
+        until(service::isReady);
+    }
 
-            @Override
-            public void dropped() {}
-        };
-        return InstanceMain.service(settings, RULES, meters);
+    @AfterAll
+    static void stopService() {
+        service.close();
     }
 
     @BeforeEach
     void start() {
-        service.start();
         until(service::isReady);
         probe.start();
     }
@@ -76,11 +69,10 @@ class FailoverOverKafkaTest {
     @AfterEach
     void stop() {
         probe.close();
-        service.close();
     }
 
     @Test
-    void promotesPromptlyAfterLeaseRelease() {
+    void promotesAfterLeaseRelease() {
         List<ScriptedAgent> agents = probe.nodes(3);
         // durations are reported only once the service has seen the primary accept writes
         until(() -> service.fleet()
@@ -103,25 +95,20 @@ class FailoverOverKafkaTest {
                 .containsExactly(2);
         until(() ->
                 probe.events.stream().anyMatch(event -> event.outcome().data().containsKey("promoted_ms")));
-        latencies.sort(null);
-        System.out.println("decision latencies: "
-                + latencies.stream().map(Duration::toMillis).toList() + " ms; "
-                + probe.events.stream()
-                        .filter(event -> event.subject().kind().equals("failover_promote"))
-                        .map(event -> event.outcome().toString())
-                        .toList());
     }
 
     @Test
     void replacesSilentPrimaryOnlyAfterLeaseAndBarrier() {
         List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(0).silent = true;
+        // The lease runs from this last heartbeat, so a slow host can only lengthen the measured time.
         long silentSince = System.nanoTime();
+        probe.send(agents.get(0).beat());
 
         // on a busy host either standby may respond first
         until(() -> probe.isSteady(2) || probe.isSteady(3));
         Duration elapsed = Duration.ofNanos(System.nanoTime() - silentSince);
-        assertThat(elapsed).isGreaterThan(RULES.lease().minusMillis(100));
+        assertThat(elapsed).isGreaterThan(InstanceMain.RULES.lease().minusMillis(100));
         until(() -> probe.hasEvent("failover_promote"));
     }
 
@@ -146,11 +133,8 @@ class FailoverOverKafkaTest {
         agents.get(2).silent = true;
         agents.get(0).crash();
         until(() -> probe.isIn(Phase.Freezing.class));
-        service.close();
-
-        service = newService();
-        service.start();
-        until(service::isReady);
+        stopService();
+        startService(broker);
         agents.get(1).silent = false;
         agents.get(2).silent = false;
         until(() -> probe.isSteady(2) || probe.isSteady(3));
@@ -164,11 +148,8 @@ class FailoverOverKafkaTest {
         agents.get(0).crash();
         probe.send(agents.get(0).beat());
         until(() -> probe.isIn(Phase.Promoting.class));
-        service.close();
-
-        service = newService();
-        service.start();
-        until(service::isReady);
+        stopService();
+        startService(broker);
         agents.get(1).promotes = true;
         until(() -> probe.isSteady(2));
     }
@@ -217,11 +198,8 @@ class FailoverOverKafkaTest {
         probe.sendMisplaced(Topic.DECISIONS, JsonCodec.write(view));
         probe.sendMisplaced(Topic.HEARTBEATS, JsonCodec.write(agents.get(0).beat()));
         probe.sendMisplaced(Topic.REQUESTS, JsonCodec.write(probe.wish(new Request.Switchover(new NodeId(3)))));
-        service.close();
-
-        service = newService();
-        service.start();
-        until(service::isReady);
+        stopService();
+        startService(broker);
         until(() -> service.decoder().misplaced() >= 12);
         agents.get(0).crash();
         probe.send(agents.get(0).beat());

@@ -7,7 +7,6 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -25,12 +24,11 @@ class ForeignGroupMemberTest {
     private final KafkaSettings settings;
 
     ForeignGroupMemberTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.settings = InstanceMain.settings(broker, 4);
     }
 
     private FailoverThread newService() {
-        FailoverThread service =
-                InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        FailoverThread service = InstanceMain.service(settings);
         service.start();
         return service;
     }

@@ -116,7 +116,8 @@ class KafkaMutualTlsTest {
                             new AccessControlEntry("User:agent", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
                     .all()
                     .get();
-            assertThat(problem(good, port)).isEmpty();
+            // the broker applies a new ACL asynchronously
+            KafkaProbe.until(() -> problem(good, port).isEmpty());
         }
     }
 }

@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -46,6 +47,7 @@ import org.apache.kafka.common.errors.InterruptException;
 final class KafkaProbe implements AutoCloseable {
 
     static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
+    private static final AtomicInteger CLUSTERS = new AtomicInteger();
     private static final long INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
     private static final long DESCRIBE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -70,11 +72,7 @@ final class KafkaProbe implements AutoCloseable {
 
     /// Reads with `settings`. Records that do not come from a node are written with `others`.
     KafkaProbe(KafkaSettings settings, KafkaSettings others, NodeSettings nodeSettings) {
-        this(
-                settings,
-                others,
-                nodeSettings,
-                new ClusterId("t" + UUID.randomUUID().toString().substring(0, 8)));
+        this(settings, others, nodeSettings, new ClusterId("t" + CLUSTERS.incrementAndGet()));
     }
 
     /// New clients for an existing cluster.

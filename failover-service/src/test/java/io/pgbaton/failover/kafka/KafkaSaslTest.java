@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.apache.kafka.common.acl.AclOperation.ALTER;
 import static org.apache.kafka.common.acl.AclOperation.CREATE;
 import static org.apache.kafka.common.acl.AclOperation.DESCRIBE_CONFIGS;
@@ -9,24 +10,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.Topic;
-import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.instance.FailoverThread;
-import io.pgbaton.failover.run.Meters;
 import io.pgbaton.fleet.kafka.SecuredKafka;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -39,16 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the service with TLS, SASL and the ACLs that docs/installation/kafka.md lists for it.
 @Tag("integration")
+@Tag("features")
 class KafkaSaslTest {
 
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
     private static final String USER = "failover";
-    private static final FailoverRules RULES = new FailoverRules(
-            Duration.ofSeconds(2),
-            0.01,
-            new FailoverRules.Timeouts(
-                    Duration.ofMillis(500), Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(2)),
-            16 << 20);
 
     @Test
     void authenticatedServiceCreatesTopicsAndMakesDecisions(@TempDir Path directory) throws Exception {
@@ -59,24 +47,15 @@ class KafkaSaslTest {
             kafka.grant(USER, ResourceType.CLUSTER, "kafka-cluster", DESCRIBE_CONFIGS);
             KafkaSecurity security = KafkaSecurity.of(kafka.login(USER, SecuredKafka.PASSWORD), "");
             FailoverThread service =
-                    service(new KafkaSettings(new KafkaEndpoint(kafka.bootstrapServers(), security), 2));
-            try (KafkaProbe probe = new KafkaProbe(
-                    new KafkaSettings(KafkaEndpoint.plain(kafka.broker().bootstrapServers()), 2))) {
+                    InstanceMain.service(new KafkaSettings(new KafkaEndpoint(kafka.bootstrapServers(), security), 2));
+            try (KafkaProbe probe = new KafkaProbe(InstanceMain.settings(kafka.broker(), 2))) {
                 service.start();
                 await().atMost(Duration.ofSeconds(90)).until(service::isReady);
                 probe.start();
                 probe.agent(1);
-                probe.submit(new Request(
-                        new RequestId(UUID.randomUUID().toString()),
-                        probe.cluster,
-                        new Request.Asked("alice", Instant.now(), false),
-                        new Request.RegisterPrimary(new NodeId(1))));
-                await().atMost(Duration.ofSeconds(60))
-                        .until(() -> probe.lastView()
-                                        .map(Decision.ViewChanged::view)
-                                        .filter(view -> view.phase() instanceof Phase.Steady)
-                                        .isPresent()
-                                && !probe.events.isEmpty());
+                probe.submit(probe.wish(new Request.RegisterPrimary(new NodeId(1))));
+
+                until(() -> probe.isSteady(1) && !probe.events.isEmpty());
                 assertThat(service.kafkaStatus().problems()).isEmpty();
 
                 assertProducerTimestampsAreFixedOrReported(kafka, service);
@@ -97,11 +76,9 @@ class KafkaSaslTest {
                             Map.of(allowed, timestampType("CreateTime"), forbidden, timestampType("CreateTime")))
                     .all()
                     .get();
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> !service.kafkaStatus().problems().isEmpty());
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> admin.describeConfigs(List.of(allowed)).all().get().values().stream()
-                            .allMatch(set -> set.get(TIMESTAMP_TYPE).value().equals("LogAppendTime")));
+            until(() -> !service.kafkaStatus().problems().isEmpty());
+            until(() -> admin.describeConfigs(List.of(allowed)).all().get().values().stream()
+                    .allMatch(set -> set.get(TIMESTAMP_TYPE).value().equals("LogAppendTime")));
 
             assertThat(service.kafkaStatus().problems())
                     .singleElement()
@@ -114,28 +91,11 @@ class KafkaSaslTest {
             admin.incrementalAlterConfigs(Map.of(forbidden, timestampType("LogAppendTime")))
                     .all()
                     .get();
-            await().atMost(Duration.ofSeconds(60))
-                    .until(() -> service.kafkaStatus().problems().isEmpty());
+            until(() -> service.kafkaStatus().problems().isEmpty());
         }
     }
 
     private static List<AlterConfigOp> timestampType(String value) {
         return List.of(new AlterConfigOp(new ConfigEntry(TIMESTAMP_TYPE, value), AlterConfigOp.OpType.SET));
-    }
-
-    private static FailoverThread service(KafkaSettings settings) {
-        Meters none = new Meters() {
-            @Override
-            public void decided(Duration latency) {}
-
-            @Override
-            public void dropped() {}
-        };
-        return new FailoverThread(
-                settings,
-                RULES,
-                none,
-                new FailoverThread.Origin(
-                        InstantSource.system(), UUID.randomUUID().toString()));
     }
 }

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,8 +31,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+@RealKafka
+@ExtendWith(WithoutTopics.class)
 @Tag("integration")
 class LogReaderTest {
 
@@ -40,110 +43,99 @@ class LogReaderTest {
             List.of(LogReader.heartbeatsOf(0), LogReader.heartbeatsOf(1));
 
     @Test
-    void lookupFailsInBackgroundOnStalledBrokerAndRetrySucceeds(@TempDir Path directory)
+    void lookupFailsInBackgroundOnStalledBrokerAndRetrySucceeds(KafkaBroker broker)
             throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
-            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 2);
-            TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
-            try (Admin admin = Admin.create(settings.admin())) {
-                topics.keep(new TopicSetup(admin, settings).ensure(2));
-            }
-            try (LogReader reader = new LogReader(settings, 2, topics)) {
-                reader.open(System.currentTimeMillis());
-                broker.pause();
-                CompletableFuture<OffsetLookup.Offsets> stalled =
-                        reader.offsets().since(HEARTBEATS, Instant.EPOCH);
-                assertThatThrownBy(stalled::join).hasCauseInstanceOf(TimeoutException.class);
+        KafkaSettings settings = InstanceMain.settings(broker, 2);
+        try (LogReader reader = reader(settings)) {
+            reader.open(System.currentTimeMillis());
+            broker.pause();
+            CompletableFuture<OffsetLookup.Offsets> stalled = reader.offsets().since(HEARTBEATS, Instant.EPOCH);
+            assertThatThrownBy(stalled::join).hasCauseInstanceOf(TimeoutException.class);
 
-                // the decision thread calls these, and an exception would restart its run
-                TopicPartition decisions = new TopicPartition(Topic.DECISIONS.topicName(), 0);
-                reader.readAgain(Set.of(decisions));
-                assertThat(reader.positionOf(decisions)).isEqualTo(-1);
-                assertThatCode(() -> reader.poll(Duration.ofMillis(200), true, _ -> {}))
-                        .doesNotThrowAnyException();
-                broker.resume();
+            // the decision thread calls these, and an exception would restart its run
+            TopicPartition decisions = new TopicPartition(Topic.DECISIONS.topicName(), 0);
+            reader.readAgain(Set.of(decisions));
+            assertThat(reader.positionOf(decisions)).isEqualTo(-1);
+            assertThatCode(() -> reader.poll(Duration.ofMillis(200), true, _ -> {}))
+                    .doesNotThrowAnyException();
+            broker.resume();
 
-                await().atMost(Duration.ofSeconds(60))
-                        .ignoreException(CompletionException.class)
-                        .untilAsserted(() -> reader.add(reader.offsets()
-                                .since(HEARTBEATS, Instant.EPOCH)
-                                .join()
-                                .starts()));
-                assertThat(reader.positionOf(HEARTBEATS.getFirst())).isZero();
-            }
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreException(CompletionException.class)
+                    .untilAsserted(() -> reader.add(reader.offsets()
+                            .since(HEARTBEATS, Instant.EPOCH)
+                            .join()
+                            .starts()));
+            assertThat(reader.positionOf(HEARTBEATS.getFirst())).isZero();
+        } finally {
+            broker.resume();
         }
     }
 
     @Test
-    void floodOfSlowEventsDelaysNeitherTheCallerNorAHeartbeat(@TempDir Path directory)
+    void floodOfSlowEventsDelaysNeitherTheCallerNorAHeartbeat(KafkaBroker broker)
             throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
-            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 1);
-            TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
-            try (Admin admin = Admin.create(settings.admin())) {
-                topics.keep(new TopicSetup(admin, settings).ensure(1));
+        KafkaSettings settings = InstanceMain.settings(broker, 1);
+        try (LogReader reader = reader(settings);
+                KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", broker.bootstrapServers()),
+                        new ByteArraySerializer(),
+                        new ByteArraySerializer())) {
+            reader.open(System.currentTimeMillis());
+            reader.add(Map.of(HEARTBEATS.getFirst(), 0L));
+            for (int event = 0; event < 2_000; event++) {
+                var _ = producer.send(new ProducerRecord<>(Topic.EVENTS.topicName(), new byte[1]));
             }
-            try (LogReader reader = new LogReader(settings, 1, topics);
-                    KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                            Map.of("bootstrap.servers", broker.bootstrapServers()),
-                            new ByteArraySerializer(),
-                            new ByteArraySerializer())) {
-                reader.open(System.currentTimeMillis());
-                reader.add(Map.of(HEARTBEATS.getFirst(), 0L));
-                for (int event = 0; event < 2_000; event++) {
-                    var _ = producer.send(new ProducerRecord<>(Topic.EVENTS.topicName(), new byte[1]));
-                }
-                producer.flush();
-                List<String> read = new ArrayList<>();
+            producer.flush();
+            List<String> read = new ArrayList<>();
 
-                readUntil(reader, read, () -> !read.isEmpty());
-                assertThat(read).hasSizeLessThanOrEqualTo(200);
-                assertThat(reader.positionOf(new TopicPartition(Topic.EVENTS.topicName(), 0)))
-                        .as("fetched records do not count as read")
-                        .isEqualTo(read.size());
+            readUntil(reader, read, () -> !read.isEmpty());
+            assertThat(read).hasSizeLessThanOrEqualTo(200);
+            assertThat(reader.positionOf(new TopicPartition(Topic.EVENTS.topicName(), 0)))
+                    .as("fetched records do not count as read")
+                    .isEqualTo(read.size());
 
-                producer.send(new ProducerRecord<>(Topic.HEARTBEATS.topicName(), new byte[1]))
+            producer.send(new ProducerRecord<>(Topic.HEARTBEATS.topicName(), new byte[1]))
+                    .get();
+            readUntil(reader, read, () -> read.size() == 2_001);
+            assertThat(read.indexOf(Topic.HEARTBEATS.topicName())).isLessThan(2_000);
+        }
+    }
+
+    @Test
+    void takeoverSkipsSupersededHeartbeats(KafkaBroker broker, @TempDir Path directory)
+            throws ExecutionException, InterruptedException {
+        SignedFleet fleet = new SignedFleet(InstanceMain.settings(broker, 1), directory);
+        KafkaSettings settings = fleet.service("s1", "require");
+        Map<String, Object> agent =
+                fleet.node(new ClusterId("orders"), new NodeId(1)).producer();
+        agent.putAll(Map.of("max.block.ms", 60_000, "delivery.timeout.ms", 60_000));
+        try (LogReader reader = reader(settings);
+                KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(agent)) {
+            reader.open(System.currentTimeMillis());
+            String heartbeat = "{\"type\":\"heartbeat\",\"cluster\":\"orders\",\"node\":1,\"server\":{\"wal\":{}}}";
+            for (int sent = 0; sent < 10; sent++) {
+                producer.send(new ProducerRecord<>(
+                                Topic.HEARTBEATS.topicName(),
+                                "orders".getBytes(StandardCharsets.UTF_8),
+                                heartbeat.getBytes(StandardCharsets.UTF_8)))
                         .get();
-                readUntil(reader, read, () -> read.size() == 2_001);
-                assertThat(read.indexOf(Topic.HEARTBEATS.topicName())).isLessThan(2_000);
             }
+            List<String> read = new ArrayList<>();
+
+            reader.takeOver(HEARTBEATS.getFirst(), 0, 8);
+            readUntil(reader, read, () -> reader.positionOf(HEARTBEATS.getFirst()) == 10);
+
+            assertThat(read).as("the last earlier heartbeat and two live ones").hasSize(3);
         }
     }
 
-    @Test
-    void takeoverSkipsSupersededHeartbeats(@TempDir Path directory) throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
-            SignedFleet fleet =
-                    new SignedFleet(new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 1), directory);
-            KafkaSettings settings = fleet.service("s1", "require");
-            TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
-            try (Admin admin = Admin.create(settings.admin())) {
-                topics.keep(new TopicSetup(admin, settings).ensure(1));
-            }
-            Map<String, Object> agent =
-                    fleet.node(new ClusterId("orders"), new NodeId(1)).producer();
-            agent.putAll(Map.of("max.block.ms", 60_000, "delivery.timeout.ms", 60_000));
-            try (LogReader reader = new LogReader(settings, 1, topics);
-                    KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(agent)) {
-                reader.open(System.currentTimeMillis());
-                String heartbeat = "{\"type\":\"heartbeat\",\"cluster\":\"orders\",\"node\":1,\"server\":{\"wal\":{}}}";
-                for (int sent = 0; sent < 10; sent++) {
-                    producer.send(new ProducerRecord<>(
-                                    Topic.HEARTBEATS.topicName(),
-                                    "orders".getBytes(StandardCharsets.UTF_8),
-                                    heartbeat.getBytes(StandardCharsets.UTF_8)))
-                            .get();
-                }
-                List<String> read = new ArrayList<>();
-
-                reader.takeOver(HEARTBEATS.getFirst(), 0, 8);
-                readUntil(reader, read, () -> reader.positionOf(HEARTBEATS.getFirst()) == 10);
-
-                assertThat(read)
-                        .as("the last earlier heartbeat and two live ones")
-                        .hasSize(3);
-            }
+    private static LogReader reader(KafkaSettings settings) throws ExecutionException, InterruptedException {
+        TopicWatch topics = new TopicWatch(settings, Duration.ofSeconds(2));
+        try (Admin admin = Admin.create(settings.admin())) {
+            topics.keep(new TopicSetup(admin, settings).ensure(settings.partitions()));
         }
+        return new LogReader(settings, settings.partitions(), topics);
     }
 
     /// Each record takes about as long as a certificate signature.

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.run.DecisionLoop;
+import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.TestDirectories;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +26,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -41,18 +41,28 @@ class LostTopicTest {
 
     private static final int PARTITIONS = 2;
 
-    private final Path brokerDirectory;
-    private final KafkaBroker broker;
+    /// Not the shared broker, because one test restarts it.
+    @SuppressWarnings("NullAway.Init")
+    private static KafkaBroker broker;
+
     private final KafkaSettings settings;
     private final FailoverThread service;
     private final KafkaProbe probe;
 
-    LostTopicTest(@TempDir Path directory) {
-        this.brokerDirectory = directory.resolve("broker");
-        this.broker = KafkaBroker.startIn(brokerDirectory);
-        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS);
-        this.service = InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters());
+    LostTopicTest() {
+        this.settings = InstanceMain.settings(broker, PARTITIONS);
+        this.service = InstanceMain.service(settings, InstanceMain.WITHOUT_HOLD, Meters.NONE);
         this.probe = new KafkaProbe(settings);
+    }
+
+    @BeforeAll
+    static void startBroker() {
+        broker = KafkaBroker.startIn(TestDirectories.temporary("lost-topic"));
+    }
+
+    @AfterAll
+    static void stopBroker() {
+        broker.close();
     }
 
     @BeforeEach
@@ -63,10 +73,10 @@ class LostTopicTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws ExecutionException, InterruptedException {
         probe.close();
         service.close();
-        broker.close();
+        WithoutTopics.deleteTopics(broker);
     }
 
     /// Node 1 is primary, 2 and 3 are electable standbys; 2 is ahead.
@@ -120,7 +130,7 @@ class LostTopicTest {
         }
         Map<String, Object> fromTheBeginning = settings.consumer();
         fromTheBeginning.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        fromTheBeginning.put(ConsumerConfig.GROUP_ID_CONFIG, "view-reader");
+        fromTheBeginning.put(ConsumerConfig.GROUP_ID_CONFIG, "view-reader-" + topic);
         try (KafkaConsumer<String, byte[]> reader =
                 new KafkaConsumer<>(fromTheBeginning, new StringDeserializer(), new ByteArrayDeserializer())) {
             reader.subscribe(List.of(topic.topicName()));
@@ -139,8 +149,7 @@ class LostTopicTest {
         List<ScriptedAgent> agents = threeNodes();
         DecisionLoop before = service.fleet().orElseThrow();
         probe.close();
-        broker.kill();
-        TestDirectories.delete(brokerDirectory.resolve("data"));
+        broker.close();
         broker.start();
         until(() -> !before.equals(service.fleet().orElseThrow()) && service.isReady());
 

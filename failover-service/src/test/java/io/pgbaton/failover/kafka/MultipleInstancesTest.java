@@ -2,6 +2,7 @@ package io.pgbaton.failover.kafka;
 
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
@@ -20,14 +21,15 @@ import io.pgbaton.failover.run.Journal;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,18 +40,20 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class MultipleInstancesTest {
 
+    /// The tests share them, because Kafka delays the first rebalance of an empty group by three seconds. Each test
+    /// has its own cluster.
+    private static final List<FailoverThread> services = new ArrayList<>();
+
     private final KafkaSettings settings;
-    private final List<FailoverThread> services = new ArrayList<>();
     private final KafkaProbe probe;
 
     MultipleInstancesTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.settings = InstanceMain.settings(broker, 4);
         this.probe = new KafkaProbe(settings);
     }
 
     private FailoverThread newService() {
-        FailoverThread service =
-                InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        FailoverThread service = InstanceMain.service(settings);
         services.add(service);
         service.start();
         return service;
@@ -57,24 +61,37 @@ class MultipleInstancesTest {
 
     @BeforeEach
     void start() {
-        newService();
-        newService();
-        until(() -> services.stream().allMatch(FailoverThread::isReady)
-                && services.stream()
-                        .noneMatch(service -> service.ownership().deciding().isEmpty()));
+        while (services.size() > 2) {
+            services.removeLast().close();
+        }
+        while (services.size() < 2) {
+            newService();
+        }
+        until(() -> services.stream()
+                .allMatch(service ->
+                        service.isReady() && service.ownership().deciding().size() == 2));
         probe.start();
     }
 
     @AfterEach
     void stop() {
         probe.close();
-        services.forEach(FailoverThread::close);
     }
 
+    @AfterAll
+    static void stopServices() {
+        services.forEach(FailoverThread::close);
+        services.clear();
+    }
+
+    /// Waits while a takeover is in progress.
     private FailoverThread owner() {
-        return services.stream()
-                .filter(service -> service.owns(probe.cluster))
-                .findFirst()
+        return await().atMost(KafkaProbe.AWAIT_TIMEOUT)
+                .until(
+                        () -> services.stream()
+                                .filter(service -> service.owns(probe.cluster))
+                                .findFirst(),
+                        Optional::isPresent)
                 .orElseThrow();
     }
 
@@ -97,6 +114,7 @@ class MultipleInstancesTest {
     }
 
     @Test
+    @Tag("features")
     void anotherInstanceCompletesElection() {
         List<ScriptedAgent> agents = probe.nodes(3);
         agents.get(1).silent = true;
@@ -201,7 +219,7 @@ class MultipleInstancesTest {
     }
 
     private DeferredRecords backlog() {
-        return new DeferredRecords(settings, new TopicWatch(settings, FailoverOverKafkaTest.RULES.lease()));
+        return new DeferredRecords(settings, new TopicWatch(settings, InstanceMain.RULES.lease()));
     }
 
     @Test
@@ -222,6 +240,8 @@ class MultipleInstancesTest {
         assertThat(probe.decisions).doesNotContain(late);
         owner.close();
         zombie.close();
+        // its writer is fenced too
+        stopOwner();
     }
 
     @Test
@@ -232,7 +252,11 @@ class MultipleInstancesTest {
             late.open(new KafkaBackoff(settings.bootstrapServers()));
             late.close();
         }
+
         agents.get(0).crash();
+
         until(() -> probe.isSteady(2) || probe.isSteady(3));
+        // the writer of its other partition may still be fenced
+        stopOwner();
     }
 }

@@ -3,9 +3,8 @@ package io.pgbaton.failover.kafka;
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
 
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -15,8 +14,10 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
+@RealKafka
+@ExtendWith(WithoutTopics.class)
 @Tag("integration")
 class NonTransactionalSenderTest {
 
@@ -26,24 +27,21 @@ class NonTransactionalSenderTest {
     private static final int INTRODUCTIONS = 1_000;
 
     @Test
-    void sendsMarkersWhileRequestsTopicIsMissing(@TempDir Path directory)
-            throws ExecutionException, InterruptedException {
-        try (KafkaBroker broker = KafkaBroker.startIn(directory)) {
-            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 1);
-            try (Admin admin = Admin.create(settings.admin());
-                    NonTransactionalSender sender = new NonTransactionalSender(settings, "test")) {
-                admin.createTopics(List.of(new NewTopic(HEARTBEATS.topic(), 1, (short) 1)))
-                        .all()
-                        .get();
-                for (int i = 0; i < INTRODUCTIONS; i++) {
-                    sender.send(new VerifiedGroupMembers.Introduction("member", true));
-                }
-
-                until(() -> {
-                    sender.send(HEARTBEATS.partition(), sender.next(new ClusterId("orders")));
-                    return endOfHeartbeats(admin) > 0;
-                });
+    void sendsMarkersWhileRequestsTopicIsMissing(KafkaBroker broker) throws ExecutionException, InterruptedException {
+        KafkaSettings settings = InstanceMain.settings(broker, 1);
+        try (Admin admin = Admin.create(settings.admin());
+                NonTransactionalSender sender = new NonTransactionalSender(settings, "test")) {
+            admin.createTopics(List.of(new NewTopic(HEARTBEATS.topic(), 1, (short) 1)))
+                    .all()
+                    .get();
+            for (int i = 0; i < INTRODUCTIONS; i++) {
+                sender.send(new VerifiedGroupMembers.Introduction("member", true));
             }
+
+            until(() -> {
+                sender.send(HEARTBEATS.partition(), sender.next(new ClusterId("orders")));
+                return endOfHeartbeats(admin) > 0;
+            });
         }
     }
 

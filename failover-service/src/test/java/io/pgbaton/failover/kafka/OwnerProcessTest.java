@@ -6,20 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
+import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.Signal;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Suspends and kills instances that run in separate processes. They do not leave the consumer group, so the group
@@ -64,47 +64,46 @@ class OwnerProcessTest {
     }
 
     @Test
-    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(@TempDir Path directory) throws IOException {
-        try (KafkaBroker broker = KafkaBroker.startIn(directory.resolve("broker"))) {
-            List<Process> started = new ArrayList<>();
-            try (KafkaProbe probe =
-                    new KafkaProbe(new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS))) {
-                Instance first = Instance.start(broker.bootstrapServers(), directory.resolve("first.log"));
-                started.add(first.process());
-                until(first::owns);
-                Instance second = Instance.start(broker.bootstrapServers(), directory.resolve("second.log"));
-                started.add(second.process());
-                until(second::isReady);
-                probe.start();
-                List<ScriptedAgent> agents = probe.nodes(2);
-                ScriptedAgent one = agents.get(0);
-                ScriptedAgent two = agents.get(1);
-                Instance owner = first.owns() ? first : second;
-                Instance other = first.owns() ? second : first;
+    @RealKafka
+    @ExtendWith(WithoutTopics.class)
+    void replacesSuspendedAndKilledOwnersWithoutConflictingWrites(KafkaBroker broker, @TempDir Path directory)
+            throws IOException {
+        List<Process> started = new ArrayList<>();
+        try (KafkaProbe probe = new KafkaProbe(InstanceMain.settings(broker, PARTITIONS))) {
+            Instance first = Instance.start(broker.bootstrapServers(), directory.resolve("first.log"));
+            started.add(first.process());
+            until(first::owns);
+            Instance second = Instance.start(broker.bootstrapServers(), directory.resolve("second.log"));
+            started.add(second.process());
+            until(second::isReady);
+            probe.start();
+            List<ScriptedAgent> agents = probe.nodes(2);
+            ScriptedAgent one = agents.get(0);
+            ScriptedAgent two = agents.get(1);
+            Instance owner = first.owns() ? first : second;
+            Instance other = first.owns() ? second : first;
 
-                Signal.STOP.sendTo(owner.process().pid());
-                long frozen = System.nanoTime();
-                one.crash();
-                until(() -> probe.isSteady(2, 1));
-                Duration elapsed = Duration.ofNanos(System.nanoTime() - frozen);
-                System.out.println("frozen owner: failed over after " + elapsed.toMillis() + " ms");
-                long version = probe.lastView().orElseThrow().view().version();
-                one.startAsStandby();
-                Signal.CONT.sendTo(owner.process().pid());
-                // the resumed instance must detect that it lost the partition and stay passive
-                until(() -> !owner.owns() && other.owns());
-                until(() -> probe.isSteady(2, 2));
-                assertOneWinner(probe, version);
+            Signal.STOP.sendTo(owner.process().pid());
 
-                other.process().destroyForcibly();
-                long killed = System.nanoTime();
-                two.crash();
-                until(() -> probe.isSteady(1, 1));
-                System.out.println("killed owner: failed over after "
-                        + Duration.ofNanos(System.nanoTime() - killed).toMillis() + " ms");
-            } finally {
-                started.forEach(Process::destroyForcibly);
-            }
+            one.crash();
+            until(() -> probe.isSteady(2, 1));
+
+            long version = probe.lastView().orElseThrow().view().version();
+            one.startAsStandby();
+            Signal.CONT.sendTo(owner.process().pid());
+            // the resumed instance must detect that it lost the partition and stay passive
+            until(() -> !owner.owns() && other.owns());
+            until(() -> probe.isSteady(2, 2));
+            assertOneWinner(probe, version);
+
+            other.process().destroyForcibly();
+
+            two.crash();
+            until(() -> probe.isSteady(1, 1));
+
+        } finally {
+            // a running instance would recreate the topics
+            started.forEach(process -> process.destroyForcibly().onExit().join());
         }
     }
 
@@ -116,10 +115,9 @@ class OwnerProcessTest {
         try (KafkaBroker broker =
                 new KafkaBroker(new BrokerSettings(single.directory(), single.self(), single.all(), longSession))) {
             broker.start();
-            KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), PARTITIONS);
+            KafkaSettings settings = InstanceMain.settings(broker, PARTITIONS);
             Instance owner = Instance.start(broker.bootstrapServers(), directory.resolve("owner.log"));
-            try (FailoverThread other =
-                    InstanceMain.service(settings, InstanceMain.RULES, new InstanceMain.NoOpMeters())) {
+            try (FailoverThread other = InstanceMain.service(settings)) {
                 until(owner::owns);
                 other.start();
                 until(other::isReady);

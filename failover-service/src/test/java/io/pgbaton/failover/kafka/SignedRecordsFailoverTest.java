@@ -21,7 +21,6 @@ import io.pgbaton.failover.instance.FailoverThread;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.SignatureViolations;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -38,10 +37,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Rule D3: a client that can write to Kafka but has no keys cannot affect a cluster.
 @RealKafka
+@ExtendWith(WithoutTopics.class)
 @Tag("integration")
 class SignedRecordsFailoverTest {
 
@@ -53,7 +54,7 @@ class SignedRecordsFailoverTest {
     private FailoverThread service;
 
     SignedRecordsFailoverTest(KafkaBroker broker, @TempDir Path directory) {
-        this.plain = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.plain = InstanceMain.settings(broker, 4);
         this.fleet = new SignedFleet(plain, directory);
         this.reader = fleet.service("reader", "require");
         this.probe = new KafkaProbe(reader, reader, fleet::node);
@@ -62,7 +63,7 @@ class SignedRecordsFailoverTest {
     }
 
     private FailoverThread newService() {
-        return InstanceMain.service(settings, FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters());
+        return InstanceMain.service(settings);
     }
 
     private void start() {

@@ -11,7 +11,6 @@ import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +35,11 @@ class TakeoverAfterStallTest {
     private FailoverThread successor;
 
     TakeoverAfterStallTest(KafkaBroker broker, @TempDir Path directory) {
-        SignedFleet fleet =
-                new SignedFleet(new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4), directory);
+        SignedFleet fleet = new SignedFleet(InstanceMain.settings(broker, 4), directory);
         KafkaSettings reader = fleet.service("reader", "require");
         this.probe = new KafkaProbe(reader, reader, fleet::node);
         this.services = Stream.of("s1", "s2")
-                .map(name -> InstanceMain.service(
-                        fleet.service(name, "require"), FailoverOverKafkaTest.RULES, new InstanceMain.NoOpMeters()))
+                .map(name -> InstanceMain.service(fleet.service(name, "require")))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -63,8 +62,7 @@ public class TopicCreationTest {
         Thread second = Thread.ofPlatform().start(brokers.getLast()::start);
         brokers.getFirst().start();
         second.join();
-        KafkaSettings settings =
-                new KafkaSettings(KafkaEndpoint.plain(brokers.getFirst().bootstrapServers()), PARTITIONS);
+        KafkaSettings settings = InstanceMain.settings(brokers.getFirst(), PARTITIONS);
 
         try (Admin admin = Admin.create(settings.admin())) {
             TopicSurvey created = await().atMost(KafkaProbe.AWAIT_TIMEOUT)

@@ -5,7 +5,6 @@ import static io.pgbaton.failover.kafka.KafkaProbe.until;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
-import io.pgbaton.kafka.KafkaEndpoint;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,7 +22,7 @@ class TransactionalJournalTest {
     private final KafkaSettings settings;
 
     TransactionalJournalTest(KafkaBroker broker) {
-        this.settings = new KafkaSettings(KafkaEndpoint.plain(broker.bootstrapServers()), 4);
+        this.settings = InstanceMain.settings(broker, 4);
     }
 
     @Test

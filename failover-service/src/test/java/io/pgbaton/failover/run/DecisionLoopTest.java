@@ -44,17 +44,25 @@ class DecisionLoopTest {
     private static final ClusterId ORDERS = new ClusterId("orders");
     private static final ClusterId BROKEN = new ClusterId("broken");
 
+    /// Enough simultaneous elections that other work yields to them.
+    private static final int BUSY = 60;
+
+    /// More clusters than one turn decides.
+    private static final int SEVERAL_TURNS = 600;
+
     private final Log log = new Log();
     private final RequestLedger ledger = new RequestLedger();
     private final ExplanationStore explanations = new ExplanationStore();
     private final DecisionLoop run = new DecisionLoop(
-            World.RULES, new DecisionLoop.Ports(log, log, log, log), new DecisionLoop.ReadModels(ledger, explanations));
+            World.RULES,
+            new DecisionLoop.Ports(log, log, log, Meters.NONE),
+            new DecisionLoop.ReadModels(ledger, explanations));
     private final ScriptedAgent first = new ScriptedAgent(ORDERS, 1);
     private final ScriptedAgent second = new ScriptedAgent(ORDERS, 2);
     private MonotonicTime moment = new MonotonicTime(1_000_000_000L);
 
     /// Stores every write and returns it on the next poll.
-    private static final class Log implements RecordSource, Journal, MarkerSender, Meters {
+    private static final class Log implements RecordSource, Journal, MarkerSender {
         final List<Decision> decisions = new ArrayList<>();
         final Queue<Inbound> inbound = new ArrayDeque<>();
         private final Queue<Outcome> outcomes = new ArrayDeque<>();
@@ -119,12 +127,6 @@ class DecisionLoopTest {
         public void send(int partition, Marker marker) {
             inbound.add(new Inbound.ReportIn(partition, marker));
         }
-
-        @Override
-        public void decided(Duration latency) {}
-
-        @Override
-        public void dropped() {}
     }
 
     private static ClusterView view(ClusterId cluster, ClusterView.Reign reign, ScriptedAgent... agents) {
@@ -221,10 +223,10 @@ class DecisionLoopTest {
         assertThat(ledger.status(request.id()).orElseThrow().state()).isEqualTo(RequestStatus.State.RUNNING);
     }
 
-    /// Returns the standbys of 600 clusters whose primaries never report.
-    private List<ScriptedAgent> registerMany() {
+    /// Returns the standbys of clusters whose primaries never report.
+    private List<ScriptedAgent> registerMany(int clusters) {
         List<ScriptedAgent> standbys = new ArrayList<>();
-        for (int number = 0; number < 600; number++) {
+        for (int number = 0; number < clusters; number++) {
             ClusterId cluster = new ClusterId("c" + number);
             ScriptedAgent standby = new ScriptedAgent(cluster, 2);
             standbys.add(standby);
@@ -239,10 +241,10 @@ class DecisionLoopTest {
 
     @Test
     void oneMarkerProvesTheSilenceOfManyClusters() {
-        run(Duration.ofSeconds(4), registerMany().toArray(ScriptedAgent[]::new));
+        run(Duration.ofSeconds(4), registerMany(SEVERAL_TURNS).toArray(ScriptedAgent[]::new));
 
         assertThat(run.views())
-                .hasSize(600)
+                .hasSize(SEVERAL_TURNS)
                 .allMatch(view ->
                         run.stateOf(view.cluster()).orElseThrow().evidence().isSilenceProven(first.node));
         assertThat(log.markers).isBetween(1L, 6L);
@@ -334,8 +336,8 @@ class DecisionLoopTest {
     @Test
     void deferredFailoverReportsTheOutageWithoutTheDeferral() {
         registerBoth();
-        ScriptedAgent[] reporting =
-                Stream.concat(Stream.of(first, second), registerMany().stream()).toArray(ScriptedAgent[]::new);
+        ScriptedAgent[] reporting = Stream.concat(Stream.of(first, second), registerMany(BUSY).stream())
+                .toArray(ScriptedAgent[]::new);
         run(Duration.ofSeconds(10), reporting);
         crashFirst();
         second.promotedBefore();
@@ -366,7 +368,7 @@ class DecisionLoopTest {
     void maintenanceYieldsToManyElectionsForALimitedTime() {
         registerBoth();
         ScriptedAgent[] reporting =
-                Stream.concat(Stream.of(first), registerMany().stream()).toArray(ScriptedAgent[]::new);
+                Stream.concat(Stream.of(first), registerMany(BUSY).stream()).toArray(ScriptedAgent[]::new);
 
         run(Duration.ofSeconds(15), reporting);
         assertThat(isSecondElectable()).isTrue();
@@ -380,7 +382,8 @@ class DecisionLoopTest {
         registerBoth();
         run(
                 Duration.ofSeconds(10),
-                Stream.concat(Stream.of(first, second), registerMany().stream()).toArray(ScriptedAgent[]::new));
+                Stream.concat(Stream.of(first, second), registerMany(SEVERAL_TURNS).stream())
+                        .toArray(ScriptedAgent[]::new));
 
         crashFirst();
 
@@ -389,7 +392,7 @@ class DecisionLoopTest {
 
     @Test
     void fleetWhoseAgentsHaveNotReconnectedGetsNoElectionsAtFirst() {
-        registerMany();
+        registerMany(BUSY);
 
         run(Duration.ofSeconds(25));
         assertThat(log.decisions).noneMatch(Decision.Freeze.class::isInstance);

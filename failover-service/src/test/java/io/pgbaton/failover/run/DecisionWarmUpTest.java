@@ -8,7 +8,6 @@ import io.pgbaton.failover.script.World;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -25,12 +24,6 @@ class DecisionWarmUpTest {
     void completesEveryScenario() {
         List<String> eventTypes = new ArrayList<>();
         Meters meters = new Meters() {
-            @Override
-            public void decided(Duration latency) {}
-
-            @Override
-            public void dropped() {}
-
             @Override
             public void eventStored(ClusterEvent event) {
                 eventTypes.add(event.subject().kind());

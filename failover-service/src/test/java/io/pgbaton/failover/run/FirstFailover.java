@@ -12,14 +12,8 @@ final class FirstFailover {
     private FirstFailover() {}
 
     public static void main(String[] arguments) {
-        Meters none = new Meters() {
-            @Override
-            public void decided(Duration latency) {}
 
-            @Override
-            public void dropped() {}
-        };
-        DecisionWarmUp.simulate(World.RULES, none);
+        DecisionWarmUp.simulate(World.RULES, Meters.NONE);
         World world = World.ofNodes(3);
         System.out.println(START_MARKER);
         world.get(1).crash();
