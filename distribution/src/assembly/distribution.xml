@@ -61,6 +61,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
+        <include>CHANGELOG.md</include>
       </includes>
     </fileSet>
 
