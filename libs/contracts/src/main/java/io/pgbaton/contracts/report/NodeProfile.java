@@ -42,7 +42,7 @@ public record NodeProfile(
         WITNESS
     }
 
-    /// repmgr's `priority` (0 is never promoted), `location`, and `failover` (false: manual).
+    /// repmgr's `priority` (0 is never elected), `location`, and `failover` (false: manual).
     public record Election(int priority, String location, boolean automatic) {}
 
     /// A node's addresses. `conninfo` is reduced to the libpq keywords `host`, `hostaddr`, `port`, `user` and
