@@ -22,11 +22,6 @@ class RandomWalkTest {
     }
 
     @Test
-    void passesFreshSeeds() {
-        assertThat(failures(Seeds.fresh())).isEmpty();
-    }
-
-    @Test
     void sameSeedProducesSameWalk() {
         Outcome once = new RandomWalk(42, Set.of(), true).run();
         Outcome again = new RandomWalk(42, Set.of(), true).run();

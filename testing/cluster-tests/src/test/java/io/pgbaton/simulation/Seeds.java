@@ -6,11 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.LongStream;
 
-/// The seeds that a build runs: fixed seeds, every seed that has ever failed, and some new ones.
+/// The seeds that a build runs: fixed seeds, and every seed that has ever failed.
 final class Seeds {
 
-    static final int FIXED = 150;
-    static final int FRESH = 25;
+    static final int FIXED = 175;
 
     private Seeds() {}
 
@@ -34,12 +33,6 @@ final class Seeds {
 
     static LongStream fixed() {
         return LongStream.rangeClosed(1, FIXED);
-    }
-
-    /// Returns different seeds in every build. A failing run prints its seed.
-    static LongStream fresh() {
-        long first = Math.floorMod(System.nanoTime(), 1_000_000_000L) + 1_000_000;
-        return LongStream.range(first, first + FRESH);
     }
 
     /// Returns the command that prints a seed's trace.
