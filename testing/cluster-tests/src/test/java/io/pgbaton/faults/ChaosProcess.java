@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// of a test JVM would inherit those.
 final class ChaosProcess implements AutoCloseable {
 
-    static final Path LOGS = Path.of("target", "test-logs", "chaos");
+    static final Path LOGS = Path.of(System.getProperty("pgbaton.test.logs", "target/test-logs"), "chaos");
 
     /// The limit for one result, including the start of a fleet.
     private static final Duration TIMEOUT = Duration.ofMinutes(15);

@@ -8,7 +8,6 @@ import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
 import io.pgbaton.fleet.hosts.HostRequirements;
-import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,7 +99,6 @@ enum ChaosShard {
             HostRequirements.missing().ifPresent(Assumptions::abort);
         }
         Path logs = ChaosProcess.LOGS.resolve(scenario.name() + "-" + seed);
-        TestDirectories.delete(logs);
 
         List<ScenarioResult> results = List.of(bench.request(scenario.name(), ScenarioResult[].class));
 
@@ -118,8 +116,6 @@ enum ChaosShard {
                     .as("rows of %s", result.scene())
                     .isPositive();
         }
-        // The runner also saves the logs of a scenario that only missed a time target.
-        TestDirectories.delete(logs);
     }
 
     private static List<String> namesOf(List<Scenario> scenarios) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.fleet.hosts.HostRequirements;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
-import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +37,5 @@ class SoakTest {
         assertThat(report.get("handovers").asInt()).isPositive();
         assertThat(report.at("/operations/acknowledged").asLong()).isPositive();
         assertThat(report.at("/operations/reads").asLong()).isPositive();
-        TestDirectories.delete(logs);
     }
 }

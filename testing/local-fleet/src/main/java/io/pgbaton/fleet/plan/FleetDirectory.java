@@ -1,25 +1,14 @@
 package io.pgbaton.fleet.plan;
 
-import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 
 /// The layout of the directory that holds all files of a fleet.
 public record FleetDirectory(Path root) {
 
     /// Copies all log files to `target` for diagnosis. Skips files that a running fleet removes meanwhile.
     public void copyLogs(Path target) {
-        String script = "cd \"$0\" && find . -name '*.log' -exec cp --parents -t \"$1\" {} +";
-        ExternalCommand.tryToRun(
-                Duration.ofMinutes(1),
-                List.of(
-                        "sh",
-                        "-c",
-                        script,
-                        root.toString(),
-                        TestDirectories.create(target.toAbsolutePath()).toString()));
+        TestDirectories.copyLogs(root, target);
     }
 
     public Path state() {
