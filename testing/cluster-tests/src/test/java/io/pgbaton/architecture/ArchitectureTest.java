@@ -9,16 +9,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
-import com.tngtech.archunit.lang.ArchRule;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Enforces the layering and purity rules that docs/internals/code-tour.md explains.
-@AnalyzeClasses(locations = ProductionCode.class)
 class ArchitectureTest {
 
     /// The packages that make decisions. They must be deterministic, so that the simulation can run them.
@@ -37,83 +33,111 @@ class ArchitectureTest {
         "io.pgbaton.service.access",
     };
 
-    @ArchTest
-    static final ArchRule pure_packages_do_no_io = noClasses()
-            .that()
-            .resideInAnyPackage(PURE_PACKAGES)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.quarkus..",
-                    "io.vertx..",
-                    "io.smallrye..",
-                    "jakarta..",
-                    "org.apache.kafka..",
-                    "java.sql..",
-                    "java.net..",
-                    "java.net.http..",
-                    "java.util.concurrent.locks..",
-                    "org.slf4j..",
-                    "org.jboss..");
+    @Test
+    void purePackagesDoNoIo() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(PURE_PACKAGES)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        "io.quarkus..",
+                        "io.vertx..",
+                        "io.smallrye..",
+                        "jakarta..",
+                        "org.apache.kafka..",
+                        "java.sql..",
+                        "java.net..",
+                        "java.net.http..",
+                        "java.util.concurrent.locks..",
+                        "org.slf4j..",
+                        "org.jboss..")
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule pure_packages_read_no_clock = noClasses()
-            .that()
-            .resideInAnyPackage(PURE_PACKAGES)
-            .should()
-            .callMethod(Instant.class, "now")
-            .orShould()
-            .callMethod(System.class, "nanoTime")
-            .orShould()
-            .callMethod(System.class, "currentTimeMillis")
-            .orShould()
-            .callMethod(Clock.class, "systemUTC");
+    @Test
+    void purePackagesReadNoClock() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(PURE_PACKAGES)
+                .should()
+                .callMethod(Instant.class, "now")
+                .orShould()
+                .callMethod(System.class, "nanoTime")
+                .orShould()
+                .callMethod(System.class, "currentTimeMillis")
+                .orShould()
+                .callMethod(Clock.class, "systemUTC")
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule components_share_only_libraries = slices().matching("io.pgbaton.(*)..")
-            .should()
-            .notDependOnEachOther()
-            .ignoreDependency(
-                    resideInAPackage("io.pgbaton.."),
-                    resideInAnyPackage(
-                            "io.pgbaton.contracts..",
-                            "io.pgbaton.credentials..",
-                            "io.pgbaton.authority..",
-                            "io.pgbaton.service..",
-                            "io.pgbaton.messaging..",
-                            "io.pgbaton.kafka.."));
+    @Test
+    void componentsShareOnlyLibraries() {
+        slices().matching("io.pgbaton.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .ignoreDependency(
+                        resideInAPackage("io.pgbaton.."),
+                        resideInAnyPackage(
+                                "io.pgbaton.contracts..",
+                                "io.pgbaton.credentials..",
+                                "io.pgbaton.authority..",
+                                "io.pgbaton.service..",
+                                "io.pgbaton.messaging..",
+                                "io.pgbaton.kafka.."))
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule kafka_client_depends_only_on_credentials = noClasses()
-            .that()
-            .resideInAPackage("io.pgbaton.kafka..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("io.pgbaton..")
-                    .and(not(resideInAnyPackage("io.pgbaton.kafka..", "io.pgbaton.credentials.."))));
+    @Test
+    void kafkaClientDependsOnlyOnCredentials() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.pgbaton.kafka..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.pgbaton..")
+                        .and(not(resideInAnyPackage("io.pgbaton.kafka..", "io.pgbaton.credentials.."))))
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule contracts_depend_on_no_other_module = noClasses()
-            .that()
-            .resideInAPackage("io.pgbaton.contracts..")
-            .should()
-            .dependOnClassesThat(resideInAPackage("io.pgbaton..").and(not(resideInAPackage("io.pgbaton.contracts.."))));
+    @Test
+    void contractsDependOnNoOtherModule() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.pgbaton.contracts..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("io.pgbaton..").and(not(resideInAPackage("io.pgbaton.contracts.."))))
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule contract_records_do_not_use_jackson_databind = noClasses()
-            .that()
-            .resideInAnyPackage("io.pgbaton.contracts", "io.pgbaton.contracts.fleet")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..");
+    @Test
+    void contractRecordsDoNotUseJacksonDatabind() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("io.pgbaton.contracts", "io.pgbaton.contracts.fleet")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind..")
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule packages_are_named_after_features = noClasses()
-            .should()
-            .resideInAnyPackage("..util..", "..common..", "..helper..", "..impl..", "..dto..", "..agent.action..");
+    @Test
+    void packagesAreNamedAfterFeatures() {
+        noClasses()
+                .should()
+                .resideInAnyPackage("..util..", "..common..", "..helper..", "..impl..", "..dto..", "..agent.action..")
+                .check(ProductionCode.read());
+    }
 
-    @ArchTest
-    static final ArchRule classes_are_in_the_project_namespace =
-            classes().should().resideInAPackage("io.pgbaton..").orShould().resideInAPackage("db.migration..");
+    @Test
+    void classesAreInTheProjectNamespace() {
+        classes()
+                .should()
+                .resideInAPackage("io.pgbaton..")
+                .orShould()
+                .resideInAPackage("db.migration..")
+                .check(ProductionCode.read());
+    }
 
     @Test
     void rulesCoverEveryModuleAndPurePackage() {

@@ -2,32 +2,29 @@ package io.pgbaton.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
-import com.tngtech.archunit.junit.LocationProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The main code of every module. Classes are read as files, which keeps the modules' dependencies off this class
 /// path.
-final class ProductionCode implements LocationProvider {
+final class ProductionCode {
 
     static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
 
-    @Override
-    public Set<Location> get(Class<?> testClass) {
-        return inModules("target/classes").map(Location::of).collect(Collectors.toSet());
+    /// Imports the classes once, on first use.
+    private static final class Imported {
+        static final JavaClasses CLASSES =
+                new ClassFileImporter().importPaths(inModules("target/classes").toList());
     }
 
     static JavaClasses read() {
-        return new ClassFileImporter().importLocations(new ProductionCode().get(ProductionCode.class));
+        return Imported.CLASSES;
     }
 
     static List<Path> sources() {
@@ -55,7 +52,7 @@ final class ProductionCode implements LocationProvider {
         }
     }
 
-    private static Stream<Path> inModules(String directory) {
+    static Stream<Path> inModules(String directory) {
         return MODULE.matcher(text(ROOT.resolve("pom.xml")))
                 .results()
                 .map(module -> ROOT.resolve(module.group(1)).resolve(directory))
