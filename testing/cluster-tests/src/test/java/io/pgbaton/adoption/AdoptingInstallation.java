@@ -6,8 +6,10 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.ExternalCommand.Result;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -22,8 +24,6 @@ import java.util.Map;
 /// An unpacked distribution on the single host of a [RepmgrCluster]. It runs two services and one agent per node.
 final class AdoptingInstallation implements AutoCloseable {
 
-    private static final Path DISTRIBUTION =
-            Path.of("../..", "distribution", "target").toAbsolutePath().normalize();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final RepmgrCluster repmgr;
@@ -34,15 +34,20 @@ final class AdoptingInstallation implements AutoCloseable {
     private final int monitor = FreePort.next();
     private final List<Integer> agents = List.of(FreePort.next(), FreePort.next(), FreePort.next(), FreePort.next());
 
-    AdoptingInstallation(RepmgrCluster repmgr, KafkaBroker broker) throws IOException {
+    AdoptingInstallation(RepmgrCluster repmgr, KafkaBroker broker) {
         this.repmgr = repmgr;
         this.broker = broker;
         this.home = repmgr.directory().resolve("pgbaton");
-        // the servers' OS user may be unable to read the repository
-        ExternalCommand.run(TIMEOUT, List.of("cp", "-r", unpacked().toString(), home.toString()));
+        // the servers' OS user may be unable to read the repository, and the AOT caches need the timestamps
+        ExternalCommand.run(
+                TIMEOUT,
+                List.of(
+                        "cp",
+                        "-r",
+                        "--preserve=timestamps",
+                        Installation.find().distribution().toString(),
+                        home.toString()));
     }
-
-    record Result(int status, String output) {}
 
     void startServices() throws IOException {
         String common =
@@ -87,9 +92,7 @@ final class AdoptingInstallation implements AutoCloseable {
         command.addAll(List.of(arguments));
         command.addAll(List.of(
                 "--failover-url", "http://127.0.0.1:" + failover, "--monitor-url", "http://127.0.0.1:" + monitor));
-        ExternalCommand.Result result =
-                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
-        return new Result(result.status(), result.output());
+        return ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
     }
 
     /// Agents that share a host need separate state directories.
@@ -104,9 +107,7 @@ final class AdoptingInstallation implements AutoCloseable {
     Result tryToStartAgent(int node) {
         List<String> command = new ArrayList<>(environment());
         command.addAll(List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
-        ExternalCommand.Result result =
-                ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
-        return new Result(result.status(), result.output());
+        return ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
     }
 
     ProcessId startAgent(int node) {
@@ -129,17 +130,6 @@ final class AdoptingInstallation implements AutoCloseable {
 
     private String program(String name) {
         return home.resolve("bin").resolve(name).toString();
-    }
-
-    private static Path unpacked() throws IOException {
-        try (var entries = Files.newDirectoryStream(DISTRIBUTION, "pgbaton-*")) {
-            for (Path entry : entries) {
-                if (Files.isDirectory(entry)) {
-                    return entry;
-                }
-            }
-        }
-        throw new IllegalStateException("no unpacked distribution in " + DISTRIBUTION);
     }
 
     private static void awaitOk(String url) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.process.ExternalCommand.Result;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
@@ -19,16 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs `pgbaton adopt` against a real repmgr cluster: a primary, a standby and a witness, each with repmgrd.
 @RealKafka
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("features")
 class AdoptionTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -55,10 +52,22 @@ class AdoptionTest {
         }
     }
 
+    /// Follows the migration guide, including its rollback.
     @Test
-    @Order(1)
-    void dryRunFindsHealthyClusterAndChangesNothing() throws IOException {
-        AdoptingInstallation.Result result = pgbaton.adopt(STANDBY, "--dry-run", "--json");
+    void adoptsClusterAfterAnAttemptThatWasUndone() throws IOException {
+        dryRunFindsHealthyClusterAndChangesNothing();
+        reportsBlockersAndWritesNothing();
+        writesAgentConfForEachNodeAndUndoesIt();
+        agentRefusesServerManagedByRepmgrd();
+        observingAgentsChangeNothingAndCanBeRemoved();
+        repmgrStillFailsOverAfterUndo();
+        registersClusterWithoutRestartingPostgres();
+        finishIsIdempotentAndUndoIsRefusedAfterward();
+        adoptedClusterFailsOver();
+    }
+
+    private static void dryRunFindsHealthyClusterAndChangesNothing() throws IOException {
+        Result result = pgbaton.adopt(STANDBY, "--dry-run", "--json");
 
         assertThat(result.status()).as(result.output()).isZero();
         JsonNode survey = new ObjectMapper().readTree(result.output()).get("survey");
@@ -73,11 +82,9 @@ class AdoptionTest {
         assertThat(pgbaton.agentConf(STANDBY)).doesNotExist();
     }
 
-    @Test
-    @Order(2)
-    void reportsBlockersAndWritesNothing() {
+    private static void reportsBlockersAndWritesNothing() {
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'standby' WHERE node_id = 1 RETURNING 1");
-        AdoptingInstallation.Result result = pgbaton.prepare(PRIMARY);
+        Result result = pgbaton.prepare(PRIMARY);
         repmgr.query(PRIMARY, "UPDATE repmgr.nodes SET type = 'primary' WHERE node_id = 1 RETURNING 1");
 
         assertThat(result.status()).isEqualTo(25);
@@ -87,13 +94,9 @@ class AdoptionTest {
         assertThat(pgbaton.agentConf(PRIMARY)).doesNotExist();
     }
 
-    @Test
-    @Order(3)
-    void writesAgentConfForEachNodeAndUndoesIt() throws IOException {
+    private static void writesAgentConfForEachNodeAndUndoesIt() throws IOException {
         for (int node : NODES) {
-            assertThat(pgbaton.prepare(node))
-                    .extracting(AdoptingInstallation.Result::status)
-                    .isEqualTo(0);
+            assertThat(pgbaton.prepare(node)).extracting(Result::status).isEqualTo(0);
             assertThat(pgbaton.agentConf(node)).exists();
         }
         assertThat(Files.readString(pgbaton.agentConf(PRIMARY)))
@@ -109,23 +112,19 @@ class AdoptionTest {
         }
     }
 
-    @Test
-    @Order(4)
-    void agentRefusesServerManagedByRepmgrd() throws IOException {
+    private static void agentRefusesServerManagedByRepmgrd() throws IOException {
         for (int node : NODES) {
             pgbaton.prepare(node);
             pgbaton.setStateDirectory(node);
         }
-        AdoptingInstallation.Result result = pgbaton.tryToStartAgent(PRIMARY);
+        Result result = pgbaton.tryToStartAgent(PRIMARY);
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output().strip().lines()).singleElement().asString().contains("repmgrd (pid ", "node 1 (n1)");
         assertThat(repmgr.data(PRIMARY).resolve("standby.signal")).doesNotExist();
     }
 
-    @Test
-    @Order(5)
-    void observingAgentsChangeNothingAndCanBeRemoved() throws IOException {
+    private static void observingAgentsChangeNothingAndCanBeRemoved() throws IOException {
         pgbaton.startServices();
         List<String> settings = autoConfs();
         NODES.forEach(repmgr::stopRepmgrd);
@@ -141,7 +140,7 @@ class AdoptionTest {
         guards.forEach(guard -> Signal.TERM.sendTo(guard.pid()));
         await("the guards to exit").atMost(TIMEOUT).until(() -> guards.stream().noneMatch(ProcessId::isAlive));
         for (int node : NODES) {
-            AdoptingInstallation.Result undone = pgbaton.adopt(node, "--undo");
+            Result undone = pgbaton.adopt(node, "--undo");
             assertThat(undone.status()).as(undone.output()).isZero();
         }
         assertThat(repmgr.data(PRIMARY).resolve("standby.signal")).doesNotExist();
@@ -150,9 +149,7 @@ class AdoptionTest {
         assertThat(autoConfs()).isEqualTo(settings);
     }
 
-    @Test
-    @Order(6)
-    void repmgrStillFailsOverAfterUndo() {
+    private static void repmgrStillFailsOverAfterUndo() {
         NODES.forEach(repmgr::startRepmgrd);
         repmgr.kill(PRIMARY);
         await("a promotion by repmgrd")
@@ -168,22 +165,20 @@ class AdoptionTest {
         await("the old primary to stream").atMost(TIMEOUT).until(() -> hasStreamingStandby(STANDBY));
     }
 
-    @Test
-    @Order(7)
-    void registersClusterWithoutRestartingPostgres() throws IOException {
+    private static void registersClusterWithoutRestartingPostgres() throws IOException {
         startTimes = repmgr.startTimes(NODES);
         for (int node : NODES) {
-            AdoptingInstallation.Result prepared = pgbaton.prepare(node);
+            Result prepared = pgbaton.prepare(node);
             assertThat(prepared.status()).as(prepared.output()).isZero();
             pgbaton.setStateDirectory(node);
         }
-        AdoptingInstallation.Result early = pgbaton.adopt(WITNESS, "--finish");
+        Result early = pgbaton.adopt(WITNESS, "--finish");
         assertThat(early.status()).isEqualTo(25);
         assertThat(early.output()).contains("stop repmgrd on n1");
 
         NODES.forEach(repmgr::stopRepmgrd);
         List.of(STANDBY, PRIMARY, WITNESS).forEach(pgbaton::startAgent);
-        AdoptingInstallation.Result finished = pgbaton.adopt(WITNESS, "--finish");
+        Result finished = pgbaton.adopt(WITNESS, "--finish");
 
         assertThat(finished.status()).as(finished.output()).isZero();
         assertThat(finished.output())
@@ -191,22 +186,18 @@ class AdoptionTest {
         await("a healthy cluster")
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(pgbaton.pgbaton("cluster", "show", "orders"))
-                        .extracting(AdoptingInstallation.Result::status)
+                        .extracting(Result::status)
                         .isEqualTo(0));
         assertThat(repmgr.startTimes(NODES)).isEqualTo(startTimes);
     }
 
-    @Test
-    @Order(8)
-    void finishIsIdempotentAndUndoIsRefusedAfterward() {
+    private static void finishIsIdempotentAndUndoIsRefusedAfterward() {
         assertThat(pgbaton.adopt(STANDBY, "--finish").status()).isZero();
         assertThat(pgbaton.adopt(STANDBY, "--undo").status()).isEqualTo(1);
         assertThat(pgbaton.agentConf(STANDBY)).exists();
     }
 
-    @Test
-    @Order(9)
-    void adoptedClusterFailsOver() {
+    private static void adoptedClusterFailsOver() {
         repmgr.kill(STANDBY);
 
         await("a new primary")

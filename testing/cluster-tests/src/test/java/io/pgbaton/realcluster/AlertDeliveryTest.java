@@ -23,9 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
+@Tag("alerts")
 class AlertDeliveryTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -34,23 +35,23 @@ class AlertDeliveryTest {
     private static final Duration OBSERVATION = Duration.ofMinutes(4);
 
     private final List<String> rows = new ArrayList<>();
-    private Sandbox sandbox;
+
+    @RegisterExtension
+    static final Sandbox sandbox = Sandbox.withDefaultLease("--clusters", "3", "--standbys", "2");
+
     private AlertingStack combined;
     private AlertingStack rulesOnly;
 
     @BeforeEach
-    void startFleet() throws Exception {
+    void createStacks() throws Exception {
         combined = new AlertingStack();
         rulesOnly = new AlertingStack();
-        sandbox = Sandbox.upWithDefaultLease("--clusters", "3", "--standbys", "2");
     }
 
     @AfterEach
     void stopAll() throws Exception {
         combined.close();
         rulesOnly.close();
-        sandbox.fleet().copyLogs(Path.of("target", "alert-delivery").toAbsolutePath());
-        sandbox.close();
     }
 
     @Test

@@ -11,7 +11,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -22,29 +25,28 @@ import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Runs `./sandbox demo` on one fleet and checks the result in the CLI, the history database, the mail, the webhook
-/// and a web UI that stays open throughout. Only `./bench` checks durations.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("integration")
+/// Uses one fleet through the demo, the CLI, the history database and a web UI that stays open throughout. Only
+/// `./bench` checks durations.
+@Tag("features")
 class EndToEndTest {
 
     private static final double TIMEOUT_MILLIS = 60_000;
 
-    private static Sandbox sandbox;
+    @RegisterExtension
+    static final Sandbox sandbox =
+            Sandbox.with().preferring(List.of(PostgresBinaries.MAX_MAJOR_VERSION, PostgresBinaries.MIN_MAJOR_VERSION));
+
     private static Playwright playwright;
     private static Browser browser;
     private static Page page;
-    private static JsonNode demo;
 
     @BeforeAll
-    static void startFleetAndRunDemo() throws IOException, InterruptedException {
-        sandbox = Sandbox.up();
+    static void openWebUi() throws IOException {
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(chromium());
@@ -52,22 +54,25 @@ class EndToEndTest {
         page.navigate(sandbox.loginUrl("/clusters/orders"));
         eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", soon());
         eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
-        demo = sandbox.run("demo", "--json").json();
     }
 
     @AfterAll
-    static void stopFleet() throws IOException, InterruptedException {
+    static void closeBrowser() {
         if (playwright != null) {
             playwright.close();
         }
-        if (sandbox != null) {
-            sandbox.close();
-        }
+    }
+
+    @BeforeEach
+    void restoreCluster() throws IOException, InterruptedException {
+        sandbox.restore();
+        eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary", soon());
     }
 
     @Test
-    @Order(1)
-    void allDemoChecksPass() {
+    void demoPassesAndItsFailoversAreReported() throws IOException, InterruptedException, SQLException {
+        JsonNode demo = sandbox.run("demo", "--json").json();
+
         List<String> failed = StreamSupport.stream(demo.get("checks").spliterator(), false)
                 .filter(check -> !check.get("holds").asBoolean())
                 // ./bench checks the time limits on an idle machine
@@ -77,11 +82,13 @@ class EndToEndTest {
         assertThat(failed).as("failed checks in %s", demo).isEmpty();
         assertThat(demo.get("rows").get("acknowledged").asLong()).isPositive();
         assertThat(demo.get("acts")).hasSize(3);
+        webUiUpdatesWithoutReload();
+        repmgrQueriesWorkOnHistoryDatabase();
+        assertThat(sandbox.run("inbox").output())
+                .contains("mail", "FAILOVER", "failover_promote.v1", "signature valid");
     }
 
-    @Test
-    @Order(2)
-    void webUiUpdatesWithoutReload() throws IOException, InterruptedException {
+    private static void webUiUpdatesWithoutReload() throws IOException, InterruptedException {
         String primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
                 .get("primary")
                 .asText();
@@ -104,7 +111,6 @@ class EndToEndTest {
     }
 
     @Test
-    @Order(3)
     void fleetPageFitsPhoneScreen() throws IOException {
         try (Page phone = browser.newPage(new Browser.NewPageOptions().setViewportSize(390, 844))) {
             phone.navigate(sandbox.loginUrl("/"));
@@ -116,9 +122,7 @@ class EndToEndTest {
         }
     }
 
-    @Test
-    @Order(4)
-    void repmgrQueriesWorkOnHistoryDatabase() throws SQLException {
+    private static void repmgrQueriesWorkOnHistoryDatabase() throws SQLException {
         System.setProperty("org.postgresql.pgpassfile", sandbox.passfile().toString());
         try (var connection = DriverManager.getConnection(sandbox.historyUrl());
                 var statement = connection.createStatement()) {
@@ -142,46 +146,62 @@ class EndToEndTest {
     }
 
     @Test
-    @Order(5)
-    void inboxHoldsMailAndSignedWebhook() throws IOException, InterruptedException {
-        String inbox = sandbox.run("inbox").output();
-        assertThat(inbox).contains("mail", "FAILOVER").contains("failover_promote.v1", "signature valid");
+    void rollingRestartAppliesClusterWideParameter() throws IOException, InterruptedException {
+        sandbox.succeeds("cluster config set orders shared_buffers=40MB");
+        sandbox.succeeds("fleet restart --pending");
+
+        assertThat(sandbox.fleet().plan().clusters().getFirst().nodes())
+                .allSatisfy(node ->
+                        assertThat(sandbox.query(node, "SHOW shared_buffers")).containsExactly("40MB"));
     }
 
     @Test
-    @Order(6)
-    void switchoverMovesPrimary() throws IOException, InterruptedException {
-        int primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
-                .get("primary")
-                .asInt();
-        int next = primary % 3 + 1;
+    void primaryMovesToStandbySiteAndIsEvacuatedFromIt() throws IOException, InterruptedException {
+        NodeId remote = new NodeId(3);
+        String original = Files.readString(sandbox.agentConf(3));
+        sandbox.locate(3, "west");
+        sandbox.succeeds("site set orders --standby west");
+        Sandbox.eventually(
+                () -> assertThat(sandbox.view().member(remote).orElseThrow().electable())
+                        .isFalse());
 
-        Sandbox.Result switchover = sandbox.run("switchover", "orders", "--to", "n" + next);
+        sandbox.succeeds("site switchover orders --to west");
+        assertThat(sandbox.view().isPrimary(remote)).isTrue();
+
+        sandbox.succeeds("site unset orders");
+        sandbox.awaitArmed();
+        sandbox.succeeds("fleet evacuate --location west");
+        assertThat(sandbox.view().primary().orElseThrow()).isNotEqualTo(remote);
+
+        sandbox.succeeds("fleet restore --location west");
+        Files.writeString(sandbox.agentConf(3), original);
+        sandbox.locate(3, "default");
+    }
+
+    @Test
+    void switchoverMovesPrimary() throws IOException, InterruptedException {
+
+        Sandbox.Result switchover = sandbox.run("switchover", "orders", "--to", "n2");
 
         assertThat(switchover.status())
                 .as(switchover.errors() + switchover.output())
                 .isZero();
-        eventually(page.locator("[data-testid=node-orders-" + next + "]")).hasAttribute("data-role", "primary", soon());
+        eventually(page.locator("[data-testid=node-orders-2]")).hasAttribute("data-role", "primary", soon());
     }
 
     @Test
-    @Order(7)
-    void webUiPreviewsSwitchoverWithoutRunningIt() throws IOException, InterruptedException {
-        String primary = sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders"))
-                .get("primary")
-                .asText();
+    void webUiPreviewsSwitchoverWithoutRunningIt() {
 
         page.locator("[data-action=switchover]").click();
 
         eventually(page.locator("[data-testid=outcome]")).hasAttribute("data-state", "good", soon());
         eventually(page.locator("[data-testid=outcome]")).containsText("promote");
         page.keyboard().press("Escape");
-        eventually(page.locator("[data-testid=node-orders-" + primary + "]")).hasAttribute("data-role", "primary");
+        eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
     }
 
     /// Rules V2, L7: the guard restarts the agent within the lease, and only the event history shows the restart.
     @Test
-    @Order(7)
     void killedAgentRestartsWithinLeaseWithoutFailover() throws IOException, InterruptedException {
         long before = billingPrimaryAgentStarts();
 
@@ -194,7 +214,6 @@ class EndToEndTest {
     }
 
     @Test
-    @Order(8)
     void whatIfPredictsWithoutChanges() throws IOException, InterruptedException {
         Sandbox.Result result = sandbox.pgbaton("cluster", "what-if", "--cluster", "billing", "--json");
 
@@ -207,7 +226,6 @@ class EndToEndTest {
 
     /// Only the benchmark checks how long the clients wait.
     @Test
-    @Order(9)
     void switchoversCauseNoErrorsBehindPgBouncer() throws IOException, InterruptedException {
         Sandbox.Result measured = sandbox.bench("switchover", "--rounds", "3", "--json");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.fleet.access.Promtool;
 import java.io.IOException;
@@ -19,31 +20,27 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the CLI against a real cluster of three nodes: every command, every dry run, and every refusal that a
-/// healthy cluster can produce, with its exit code. The tests are ordered because each builds on the previous
-/// state.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+/// healthy cluster can produce, with its exit code.
+@Tag("operations")
 class EveryCommandTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static Sandbox sandbox;
+    @RegisterExtension
+    static final Sandbox sandbox = Sandbox.with("--clusters", "1", "--standbys", "2");
 
     @BeforeAll
-    static void startCluster() throws IOException, InterruptedException {
-        sandbox = Sandbox.up("--clusters", "1", "--standbys", "2");
+    static void configureServiceCommands() throws IOException {
         for (int node = 1; node <= 3; node++) {
             Files.writeString(sandbox.agentConf(node), serviceCommands(node), StandardOpenOption.APPEND);
         }
@@ -57,11 +54,9 @@ class EveryCommandTest {
                 + "agent_service_stop_command = '" + stop + "'\n";
     }
 
-    @AfterAll
-    static void stopCluster() throws IOException, InterruptedException {
-        if (sandbox != null) {
-            sandbox.close();
-        }
+    @BeforeEach
+    void restoreCluster() throws IOException, InterruptedException {
+        sandbox.restore();
     }
 
     private static Sandbox.Result pgbaton(String command) throws IOException, InterruptedException {
@@ -94,7 +89,6 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @Order(1)
     @ValueSource(
             strings = {
                 "cluster show",
@@ -146,7 +140,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(2)
     void csvHasRepmgrColumns() throws IOException, InterruptedException {
         assertThat(succeeds("cluster show --csv").output()).isEqualTo("1,0,0\n2,0,1\n3,0,1\n");
         assertThat(succeeds("cluster matrix --csv").output()).hasLineCount(9).startsWith("1,1,0\n1,2,0\n");
@@ -156,7 +149,6 @@ class EveryCommandTest {
 
     /// The values are the port offsets of the failover service, the monitor and the notifier.
     @ParameterizedTest
-    @Order(2)
     @ValueSource(ints = {41, 42, 43})
     void servesPlainTextMetricsUnlessOpenMetricsIsRequested(int service) throws IOException, InterruptedException {
         HttpResponse<String> plain = sandbox.metrics(service, "*/*");
@@ -171,7 +163,6 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @Order(2)
     @ValueSource(ints = {41, 42, 43})
     void rejectsCrossOriginRequest(int service) throws IOException, InterruptedException {
         String switchover = "{\"by\":\"a page\",\"wish\":{\"type\":\"switchover\"}}";
@@ -184,7 +175,6 @@ class EveryCommandTest {
     }
 
     @ParameterizedTest
-    @Order(3)
     @ValueSource(
             strings = {
                 "standby switchover --dry-run",
@@ -211,7 +201,6 @@ class EveryCommandTest {
 
     /// Each unmet precondition is reported in one line with repmgr's exit code, with and without `--dry-run`.
     @ParameterizedTest
-    @Order(4)
     @CsvSource(delimiter = '|', textBlock = """
         primary register --node-id 1              | 8  | the cluster already has a primary: n1
         primary register --node-id 2              | 8  | the cluster already has a primary: n1
@@ -261,7 +250,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(5)
     void pauseLastsUntilUnpause() throws IOException, InterruptedException {
         assertThat(succeeds("service pause --for 2h --reason test").output()).contains("is paused until ");
         assertThat(succeeds("service status").output()).contains("paused by ", "test");
@@ -269,7 +257,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(6)
     void cascadesStandbyAndRefusesToUnregisterItsUpstream() throws IOException, InterruptedException {
         succeeds("standby follow --node-id 3 --upstream-node-id 2");
         await().atMost(TIMEOUT)
@@ -287,7 +274,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(7)
     void runsServiceActions() throws IOException, InterruptedException {
         succeeds("node service --action=checkpoint --node-id 1");
         succeeds("node service --action=reload --node-name n1");
@@ -306,7 +292,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(8)
     void reinitializesRunningStandby() throws IOException, InterruptedException {
         Path stray = Files.createFile(sandbox.dataDirectory(3).resolve("base").resolve("stray"));
 
@@ -317,7 +302,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(8)
     void unregistersAndRegistersStandby() throws IOException, InterruptedException {
         succeeds("standby unregister --node-name n3");
         assertThat(pgbaton("standby switchover --to 3").errors())
@@ -329,7 +313,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(9)
     void stopsAndStartsLocalAgent() throws IOException, InterruptedException {
         String conf = " -f " + sandbox.agentConf(3);
         assertThat(pgbaton("daemon start" + conf).errors())
@@ -358,7 +341,6 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(10)
     void refusesToStopAgentOfPrimary() throws IOException, InterruptedException {
         Sandbox.Result refused = pgbaton("daemon stop -f " + sandbox.agentConf(1));
 
@@ -367,19 +349,18 @@ class EveryCommandTest {
     }
 
     @Test
-    @Order(11)
     void schedulesCancelsAndRunsSwitchover() throws IOException, InterruptedException {
         succeeds("standby switchover --to n2 --at 2126-11-27T03:00:00Z");
         assertThat(succeeds("service status").output()).contains("2126-11-27");
         succeeds("standby switchover --cancel");
+        long next = view().at("/reign/term").asLong() + 1;
 
-        assertThat(succeeds("standby switchover --to n2").output()).contains("n2 is primary of orders, term 2");
+        assertThat(succeeds("standby switchover --to n2").output()).contains("n2 is primary of orders, term " + next);
         awaitHealthy();
         assertThat(succeeds("cluster explain").output()).contains("switchover");
     }
 
     @Test
-    @Order(12)
     void cleanupDeletesSamplesAndEmitsEvent() throws IOException, InterruptedException {
         assertThat(succeeds("cluster cleanup --keep-history 30").output())
                 .isEqualTo("done: 0 samples of orders deleted\n");
@@ -395,54 +376,51 @@ class EveryCommandTest {
 
     /// The cluster is paused, so that no automatic failover starts.
     @Test
-    @Order(13)
     void promotesManuallyAndRejoinsLostPrimary() throws IOException, InterruptedException {
-        awaitHealthy();
         succeeds("service pause --reason by-hand");
-        sandbox.run("kill", "orders/n2", "--what", "host");
+        sandbox.run("kill", "orders/n1", "--what", "host");
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("standby promote --node-id 3 --dry-run").status())
                         .isZero());
-        assertThat(pgbaton("node check --node-id 2 --lease").status()).isNotZero();
+        assertThat(pgbaton("node check --node-id 1 --lease").status()).isNotZero();
 
         assertThat(succeeds("standby promote --node-id 3").output()).contains("node 3 is primary of orders");
 
         succeeds("service unpause");
-        Sandbox.Result unavailable = pgbaton("node rejoin --node-id 2 --dry-run");
-        assertThat(unavailable.errors()).contains("no recent heartbeat from the agent of n2");
-        succeeds("daemon start --wait 60 -f " + sandbox.agentConf(2));
+        Sandbox.Result unavailable = pgbaton("node rejoin --node-id 1 --dry-run");
+        assertThat(unavailable.errors()).contains("no recent heartbeat from the agent of n1");
+        succeeds("daemon start --wait 60 -f " + sandbox.agentConf(1));
         awaitHealthy();
         assertThat(succeeds("cluster event --event standby_promote").output()).contains("n3");
     }
 
     /// The standbys exceed the lag limit, so none is promoted until an operator accepts the loss.
     @Test
-    @Order(14)
     void promotesOnlyAfterLossIsAccepted() throws IOException, InterruptedException, SQLException {
-        awaitHealthy();
-        for (String standby : List.of("orders/n1", "orders/n2")) {
+        for (String standby : List.of("orders/n2", "orders/n3")) {
             sandbox.run("kill", standby, "--what", "host");
         }
-        Lsn written = writeMoreThanMaximumLag(3);
-        await().atMost(TIMEOUT).until(() -> reportedLsn(3).compareTo(written) >= 0);
-        sandbox.run("kill", "orders/n3", "--what", "host");
-        for (String standby : List.of("orders/n1", "orders/n2")) {
+        Lsn written = writeMoreThanMaximumLag(1);
+        await().atMost(TIMEOUT).until(() -> reportedLsn(1).compareTo(written) >= 0);
+        sandbox.run("kill", "orders/n1", "--what", "host");
+        for (String standby : List.of("orders/n2", "orders/n3")) {
             sandbox.run("start", standby);
         }
+        await().atMost(TIMEOUT).until(() -> sandbox.view().phase() instanceof Phase.Halted);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(
                                 pgbaton("cluster event --event failover_halted").output())
                         .contains("orders"));
-        assertThat(view().get("reign").get("primary").asInt()).isEqualTo(3);
+        assertThat(view().get("reign").get("primary").asInt()).isEqualTo(1);
 
         assertThat(succeeds("cluster accept-loss --dry-run").output()).contains("nothing was changed");
         succeeds("cluster accept-loss");
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
-                        assertThat(view().get("reign").get("primary").asInt()).isBetween(1, 2));
-        sandbox.run("start", "orders/n3");
+                        assertThat(view().get("reign").get("primary").asInt()).isBetween(2, 3));
+        sandbox.run("start", "orders/n1");
         awaitHealthy();
     }
 

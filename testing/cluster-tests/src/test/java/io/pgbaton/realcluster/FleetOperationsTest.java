@@ -1,20 +1,17 @@
 package io.pgbaton.realcluster;
 
+import static io.pgbaton.realcluster.Sandbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
-import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
@@ -22,46 +19,34 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs operations through the CLI on a real cluster, with nodes 1 and 2 at `east` and nodes 3 and 4 at `west`.
-/// Each test builds on the previous state.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("operations")
 class FleetOperationsTest {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    @RegisterExtension
+    static final Sandbox sandbox = Sandbox.with(
+            "--clusters=1",
+            "--standbys=3",
+            "--agent=allowed_parameters=ssl_key_file,session_preload_libraries",
+            "--agent=role_change_timeout=20s");
 
-    private static Sandbox sandbox;
     private static Fleet fleet;
     private static ClusterPlan cluster;
 
     @BeforeAll
-    static void startCluster() throws Exception {
-        sandbox = Sandbox.up(
-                "--clusters=1",
-                "--standbys=3",
-                "--agent=allowed_parameters=ssl_key_file,session_preload_libraries",
-                "--agent=role_change_timeout=20s");
+    static void configureNodes() throws Exception {
         fleet = sandbox.fleet();
         cluster = fleet.plan().clusters().getFirst();
         for (NodePlan node : cluster.nodes()) {
@@ -79,16 +64,12 @@ class FleetOperationsTest {
         }
     }
 
-    @AfterAll
-    static void stopCluster() throws Exception {
-        if (sandbox != null) {
-            fleet.copyLogs(Path.of("target", "FleetOperationsTest").toAbsolutePath());
-            sandbox.close();
-        }
+    @BeforeEach
+    void restoreCluster() throws Exception {
+        sandbox.restore();
     }
 
     @ParameterizedTest
-    @Order(1)
     @CsvSource(delimiter = '|', textBlock = """
             wrok_mem=8MB                       | unrecognized configuration parameter "wrok_mem"
             work_mem=lots                      | invalid value for parameter "work_mem"
@@ -100,19 +81,31 @@ class FleetOperationsTest {
             superuser_reserved_connections=500 | max_connections
             """)
     void badValueChangesNothing(String setting, String message) throws Exception {
+        long before = sandbox.view().policy().managedState().parameters().revision();
         Sandbox.Result result = pgbaton("cluster config set orders jit=off " + setting);
 
         assertThat(result.errors()).contains(message);
         assertThat(result.status()).isOne();
-        assertThat(view().policy().managedState().parameters().revision()).isZero();
+        assertThat(sandbox.view().policy().managedState().parameters().revision())
+                .isEqualTo(before);
     }
 
+    /// Each step builds on the parameters, hook calls and topology that the earlier steps leave.
     @Test
-    @Order(2)
-    void parametersReachNodeThatWasDownAndRollBackToLocalValues() throws Exception {
+    void operationsChangeParametersAndMoveThePrimary(@TempDir Path directory) throws Exception {
+        parametersReachNodeThatWasDownAndRollBackToLocalValues();
+        valueThatPreventsStartStopsRestartAtFirstStandby();
+        operatorEvacuatesButCannotRestart(directory);
+        standbySiteSwitchesWithoutLossAndTakesOverAfterDisaster();
+        runningServersRejectValuesThatOnlyTheyCanJudge();
+        stoppingPrimaryRunsHookForFence();
+    }
+
+    private static void parametersReachNodeThatWasDownAndRollBackToLocalValues() throws Exception {
         fleet.servers().execute(node(2), "postgres", List.of("ALTER SYSTEM SET work_mem = '5MB'"));
         fleet.host(node(4)).kill(FaultTarget.HOST);
-        assertThat(succeeds("cluster config set orders work_mem=8MB shared_buffers=40MB max_files_per_process=900"))
+        assertThat(sandbox.succeeds(
+                        "cluster config set orders work_mem=8MB shared_buffers=40MB max_files_per_process=900"))
                 .contains("work_mem: (not managed) -> '8MB'");
         fleet.host(node(4)).start();
         eventually(() -> assertThat(onAll("SHOW shared_buffers")).containsExactly("32MB", "32MB", "32MB", "40MB"));
@@ -122,18 +115,16 @@ class FleetOperationsTest {
         eventually(() ->
                 assertThat(sandbox.metrics(42, "*/*").body()).contains("pgbaton_fleet_nodes_pending_restart 3.0"));
 
-        succeeds("cluster config rollback orders");
+        sandbox.succeeds("cluster config rollback orders");
         eventually(() -> assertThat(onAll("SHOW work_mem")).containsExactly("4MB", "5MB", "4MB", "4MB"));
-        succeeds("fleet restart --pending");
+        sandbox.succeeds("fleet restart --pending");
         assertThat(onAll("SHOW shared_buffers")).containsOnly("32MB");
-        assertThat(view().isPrimary(new NodeId(1))).isTrue();
-        assertThat(succeeds("cluster config history orders")).contains("revision 2 ", "by admin");
+        assertThat(sandbox.view().isPrimary(new NodeId(1))).isTrue();
+        assertThat(sandbox.succeeds("cluster config history orders")).contains("revision 2 ", "by admin");
     }
 
-    @Test
-    @Order(3)
-    void valueThatPreventsStartStopsRestartAtFirstStandby() throws Exception {
-        succeeds("cluster config set orders ssl_key_file=PG_VERSION");
+    private static void valueThatPreventsStartStopsRestartAtFirstStandby() throws Exception {
+        sandbox.succeeds("cluster config set orders ssl_key_file=PG_VERSION");
         Sandbox.Result restart = pgbaton("cluster restart orders --json");
         String id = restart.json().at("/operation/id").asText();
 
@@ -152,20 +143,18 @@ class FleetOperationsTest {
             row.locator("button:text('Cancel')").click();
             row.getByText("cancelled").waitFor();
         }
-        succeeds("cluster config unset orders ssl_key_file");
+        sandbox.succeeds("cluster config unset orders ssl_key_file");
     }
 
-    @Test
-    @Order(4)
-    void operatorEvacuatesButCannotRestart(@TempDir Path directory) throws Exception {
+    private static void operatorEvacuatesButCannotRestart(Path directory) throws Exception {
         String asOperator = " --credentials " + fleet.folder().caDirectory() + " --token-file "
                 + Files.writeString(
                         Files.createTempFile(directory, "token", ""),
-                        succeeds("token create oncall --role operator --clusters orders"));
+                        sandbox.succeeds("token create oncall --role operator --clusters orders"));
         assertThat(pgbaton("cluster restart orders" + asOperator).errors()).contains("requires the admin role");
 
         assertNoLoss("fleet evacuate --location east" + asOperator);
-        assertThat(view().primary().orElseThrow().value()).isIn(3, 4);
+        assertThat(sandbox.view().primary().orElseThrow().value()).isIn(3, 4);
         assertThat(pgbaton("standby switchover --cluster orders --to n2 --dry-run")
                         .status())
                 .isNotZero();
@@ -174,16 +163,16 @@ class FleetOperationsTest {
                         "on_start primary orders primary",
                         "on_stop primary orders fenced",
                         "on_role_change replica orders standby"));
-        eventually(() -> assertThat(succeeds("cluster event orders --event role_hook_failed"))
+        eventually(() -> assertThat(sandbox.succeeds("cluster event orders --event role_hook_failed"))
                 .contains("timed out after 20 s"));
-        assertThat(succeeds("audit show")).contains("evacuate location east").doesNotContain("PG_VERSION");
-        succeeds("fleet restore --location east");
+        assertThat(sandbox.succeeds("audit show"))
+                .contains("evacuate location east")
+                .doesNotContain("PG_VERSION");
+        sandbox.succeeds("fleet restore --location east");
     }
 
-    @Test
-    @Order(5)
-    void standbySiteSwitchesWithoutLossAndTakesOverAfterDisaster() throws Exception {
-        succeeds("site set orders --standby east");
+    private static void standbySiteSwitchesWithoutLossAndTakesOverAfterDisaster() throws Exception {
+        sandbox.succeeds("site set orders --standby east");
         eventually(() ->
                 assertThat(onAll("SELECT count(*) FROM pg_stat_replication")).startsWith("1", "0"));
         assertNoLoss("site switchover orders --to east");
@@ -191,7 +180,8 @@ class FleetOperationsTest {
                 assertThat(onAll("SELECT count(*) FROM pg_stat_replication")).containsExactly("2", "0", "1", "0"));
 
         fleet.host(node(3)).kill(FaultTarget.HOST);
-        eventually(() -> assertThat(view().member(new NodeId(4)).orElseThrow().upstream())
+        eventually(() -> assertThat(
+                        sandbox.view().member(new NodeId(4)).orElseThrow().upstream())
                 .isEqualTo(new NodeId(1)));
         fleet.host(node(3)).start();
         eventually(() -> assertThat(
@@ -199,19 +189,17 @@ class FleetOperationsTest {
                 .containsExactlyInAnyOrder("0", "1"));
 
         Stream.of(2, 1).forEach(number -> fleet.host(node(number)).kill(FaultTarget.HOST));
-        eventually(() -> succeeds("cluster accept-loss --cluster orders --unreachable-stopped"));
+        eventually(() -> sandbox.succeeds("cluster accept-loss --cluster orders --unreachable-stopped"));
         Stream.of(1, 2).forEach(number -> fleet.host(node(number)).start());
         eventually(() -> assertThat(onAll("SELECT count(*) FROM pg_stat_wal_receiver"))
                 .startsWith("1", "1")
                 .containsOnlyOnce("0"));
     }
 
-    @Test
-    @Order(6)
-    void runningServersRejectValuesThatOnlyTheyCanJudge() throws Exception {
-        succeeds("site unset orders");
-        succeeds("cluster config set orders wal_level=logical session_preload_libraries=auto_explain");
-        succeeds("cluster restart orders --pending");
+    private static void runningServersRejectValuesThatOnlyTheyCanJudge() throws Exception {
+        sandbox.succeeds("site unset orders");
+        sandbox.succeeds("cluster config set orders wal_level=logical session_preload_libraries=auto_explain");
+        sandbox.succeeds("cluster restart orders --pending");
         fleet.servers()
                 .execute(
                         fleet.servers().requirePrimary(cluster),
@@ -226,22 +214,21 @@ class FleetOperationsTest {
         assertThat(pgbaton("cluster config set orders auto_explain.log_fromat=json")
                         .errors())
                 .contains("unrecognized");
-        succeeds("cluster config set orders auto_explain.log_min_duration=3s auto_explain.log_format=JSON");
+        sandbox.succeeds("cluster config set orders auto_explain.log_min_duration=3s auto_explain.log_format=JSON");
     }
 
-    @Test
-    @Order(7)
-    void stoppingPrimaryRunsHookForFence() {
+    private static void stoppingPrimaryRunsHookForFence() {
         NodePlan primary = fleet.servers().requirePrimary(cluster);
         fleet.host(primary).guard().orElseThrow().send(Signal.TERM);
 
         eventually(() -> assertThat(hookCalls(primary.number())).endsWith("on_stop primary orders fenced"));
+        eventually(() -> assertThat(fleet.host(primary).isGuardRunning()).isFalse());
     }
 
     private static void assertNoLoss(String command) throws Exception {
         WriteClient client = WriteClient.start(cluster, fleet.servers(), 50);
         try (client) {
-            succeeds(command);
+            sandbox.succeeds(command);
             eventually(() -> assertThat(
                             client.log().stream().map(AcknowledgedRow::node).distinct())
                     .hasSize(2));
@@ -257,41 +244,17 @@ class FleetOperationsTest {
                 .toList();
     }
 
-    private static List<String> onAll(String sql) throws SQLException {
-        List<String> values = new ArrayList<>();
-        for (NodePlan node : cluster.nodes()) {
-            try (Connection connection = fleet.servers().connect(node, Secrets.SUPERUSER, "postgres");
-                    Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(sql)) {
-                row.next();
-                values.add(row.getString(1));
-            }
-        }
-        return values;
+    private static List<String> onAll(String sql) {
+        return cluster.nodes().stream()
+                .map(node -> sandbox.query(node, sql).getFirst())
+                .toList();
     }
 
     private static NodePlan node(int number) {
         return cluster.nodes().get(number - 1);
     }
 
-    private static ClusterView view() {
-        return new FailoverApi(fleet.login()).view("orders");
-    }
-
     private static Sandbox.Result pgbaton(String command) throws IOException, InterruptedException {
         return sandbox.pgbaton(command.split(" ", -1));
-    }
-
-    private static String succeeds(String command) throws IOException, InterruptedException {
-        Sandbox.Result result = pgbaton(command);
-        assertThat(result.status()).as(result.output() + result.errors()).isZero();
-        return result.output();
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofSeconds(1))
-                .ignoreExceptions()
-                .untilAsserted(assertion);
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Two monitors share a history database and are killed repeatedly. Every sample in Kafka must be stored exactly
 /// once.
 @RealPostgres
-@Tag("long")
+@Tag("monitor")
 class KilledMonitorsTest {
 
     private static final int CLUSTERS = 200;
@@ -32,8 +32,8 @@ class KilledMonitorsTest {
     @Test
     void storesEachSampleExactlyOnce(PostgresServer history) {
         Installation installation = Installation.find();
-        long seed = System.nanoTime();
-        Random random = new Random(seed);
+
+        Random random = new Random(1);
         try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("killed-monitors"))) {
             KafkaTopics.createAll(broker, 12);
             try (MonitorProcess one = monitor(installation, broker, history);
@@ -55,7 +55,6 @@ class KilledMonitorsTest {
                 String all = Long.toString(fleet.standbyHeartbeats());
                 await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(history.query("SELECT count(*) FROM repmgr.samples"))
-                                .as("rows, with the seed %d", seed)
                                 .isEqualTo(all));
                 assertThat(history.query("SELECT count(*) FROM (SELECT DISTINCT cluster, standby_node_id,"
                                 + " last_wal_standby_location FROM repmgr.samples) AS once"))

@@ -16,40 +16,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Three agents promote, follow, fail over, rewind and clone with only the privileges that `primary register
 /// --create-roles` grants. The superuser's login is disabled.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("operations")
 class LeastPrivilegeTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String PASSWORD = "least-privilege";
 
-    private static Sandbox sandbox;
+    @RegisterExtension
+    static final Sandbox sandbox = Sandbox.with("--clusters", "1", "--standbys", "2");
 
     @BeforeAll
-    static void startCluster() throws IOException, InterruptedException {
-        sandbox = Sandbox.up("--clusters", "1", "--standbys", "2");
+    static void configureRole() throws IOException {
         for (int node = 1; node <= 3; node++) {
             Path conf = sandbox.agentConf(node);
             Files.writeString(conf, Files.readString(conf).replace("user=pgbaton ", "user=baton "));
         }
         Files.writeString(sandbox.passfile(), "*:*:*:baton:" + PASSWORD + "\n", StandardOpenOption.APPEND);
-    }
-
-    @AfterAll
-    static void stopCluster() throws IOException, InterruptedException {
-        if (sandbox != null) {
-            sandbox.close();
-        }
     }
 
     private static Sandbox.Result pgbaton(String... arguments) throws IOException, InterruptedException {
@@ -119,42 +108,40 @@ class LeastPrivilegeTest {
                 .toList();
     }
 
-    private static void createRoles() throws IOException, InterruptedException {
-        succeeds(
+    private static Sandbox.Result createRoles(int node) throws IOException, InterruptedException {
+        return pgbaton(
                 "primary",
                 "register",
                 "--create-roles",
                 "-f",
-                sandbox.agentConf(1).toString(),
+                sandbox.agentConf(node).toString(),
                 "--superuser-conninfo",
-                "host=127.0.0.1 port=" + sandbox.serverPort(1) + " user=pgbaton dbname=postgres passfile="
+                "host=127.0.0.1 port=" + sandbox.serverPort(node) + " user=pgbaton dbname=postgres passfile="
                         + sandbox.passfile());
     }
 
+    /// Each step uses the role and the primary that the earlier steps leave.
     @Test
-    @Order(1)
-    void createsRoleIdempotentlyAndOnlyOnPrimary() throws IOException, InterruptedException, SQLException {
-        createRoles();
-        createRoles();
+    void agentsManageClusterWithoutSuperuser() throws Exception {
+        createsRoleIdempotentlyAndOnlyOnPrimary();
+        agentsSwitchToRole();
+        promotesFollowsReloadsAndCheckpoints();
+        failsOverAndRewindsLostPrimary();
+        clonesStandby();
+    }
+
+    private static void createsRoleIdempotentlyAndOnlyOnPrimary()
+            throws IOException, InterruptedException, SQLException {
+        assertThat(List.of(createRoles(1), createRoles(1))).allMatch(result -> result.status() == 0);
         execute(1, "pgbaton", "ALTER ROLE baton PASSWORD '" + PASSWORD + "'");
 
-        Sandbox.Result standby = pgbaton(
-                "primary",
-                "register",
-                "--create-roles",
-                "-f",
-                sandbox.agentConf(2).toString(),
-                "--superuser-conninfo",
-                "host=127.0.0.1 port=" + sandbox.serverPort(2) + " user=pgbaton dbname=postgres passfile="
-                        + sandbox.passfile());
+        Sandbox.Result standby = createRoles(2);
         assertThat(standby.errors()).contains("this server is a standby").hasLineCount(1);
         assertThat(standby.status()).isEqualTo(7);
     }
 
     /// The agents reload their configuration, and then the superuser's login is disabled.
-    @Test
-    @Order(2)
-    void agentsSwitchToRole() throws IOException, SQLException, InterruptedException {
+    private static void agentsSwitchToRole() throws IOException, SQLException, InterruptedException {
         for (int node = 1; node <= 3; node++) {
             Signal.HUP.sendTo(List.of(guard(node)));
         }
@@ -172,9 +159,7 @@ class LeastPrivilegeTest {
         awaitHealthy();
     }
 
-    @Test
-    @Order(3)
-    void promotesFollowsReloadsAndCheckpoints() throws IOException, InterruptedException {
+    private static void promotesFollowsReloadsAndCheckpoints() throws IOException, InterruptedException {
         succeeds("standby", "switchover", "--to", "n2");
         awaitHealthy();
         succeeds("node", "service", "--action=checkpoint", "--node-id", "2");
@@ -183,9 +168,7 @@ class LeastPrivilegeTest {
 
     /// The primary writes while its WAL senders are suspended, so it must be rewound later. It is killed
     /// immediately, before the standbys time out and reconnect.
-    @Test
-    @Order(4)
-    void failsOverAndRewindsLostPrimary() throws IOException, InterruptedException, SQLException {
+    private static void failsOverAndRewindsLostPrimary() throws IOException, InterruptedException, SQLException {
         List<Long> host = processes(2);
         try (Connection connection = connect(2, "baton");
                 var statement = connection.createStatement()) {
@@ -210,9 +193,7 @@ class LeastPrivilegeTest {
                 .contains("rewound: ");
     }
 
-    @Test
-    @Order(5)
-    void clonesStandby() throws IOException, InterruptedException {
+    private static void clonesStandby() throws IOException, InterruptedException {
         int standby = primary() == 3 ? 1 : 3;
         killHost(standby);
         TestDirectories.delete(sandbox.dataDirectory(standby));

@@ -1,21 +1,19 @@
 package io.pgbaton.realcluster;
 
+import static io.pgbaton.realcluster.Sandbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.fleet.plan.FleetDirectory;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceKind;
-import io.pgbaton.fleet.plan.StateFile;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -27,32 +25,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Runs the lifecycle procedures of docs/operations exactly as they are written, in one secured fleet. The procedures
 /// of one cluster run in order, and the clusters run concurrently.
-@Tag("integration")
+@Tag("features")
 class LifecycleTest {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int NEWEST_VERSION = 18;
     private static final String STOP = "systemctl stop pgbaton-agent";
     private static final List<RunbookHost> HOSTS = new CopyOnWriteArrayList<>();
 
-    private static Sandbox sandbox;
+    @RegisterExtension
+    static final Sandbox sandbox = Sandbox.with("--clusters", "3", "--standbys", "1");
+
     private static FleetDirectory fleet;
     private static FleetPlan plan;
 
     @BeforeAll
-    static void startFleet() throws IOException, InterruptedException {
-        sandbox = Sandbox.up("--clusters", "3", "--standbys", "1");
-        fleet = new FleetDirectory(Objects.requireNonNull(sandbox.passfile().getParent()));
-        plan = new StateFile(fleet.state()).read().orElseThrow().plan();
+    static void findHosts() {
+        fleet = sandbox.fleet().folder();
+        plan = sandbox.fleet().plan();
         OsUser user = OsUser.forServers();
         PostgresBinaries binaries = PostgresBinaries.find();
         for (NodePlan node : plan.nodes()) {
@@ -63,29 +61,27 @@ class LifecycleTest {
 
     /// The sandbox does not know the guards that the procedures started.
     @AfterAll
-    static void stopFleet() throws IOException, InterruptedException {
-        if (sandbox != null) {
-            try {
-                HOSTS.parallelStream().forEach(host -> host.run(STOP));
-            } finally {
-                sandbox.close();
-            }
-        }
+    static void stopGuards() {
+        HOSTS.parallelStream().forEach(host -> host.run(STOP));
     }
 
     @TestFactory
     Stream<DynamicTest> procedures() {
-        try (ExecutorService orders = Executors.newSingleThreadExecutor();
-                ExecutorService billing = Executors.newSingleThreadExecutor();
-                ExecutorService stock = Executors.newSingleThreadExecutor()) {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
             return Stream.of(
-                    check(orders, "point-in-time recovery", () -> recoversDroppedTable(nodesOf("orders"))),
-                    check(orders, "removal and its rollback", () -> removesCluster(nodesOf("orders"))),
-                    check(billing, "staging copy", () -> createsStagingCopy(nodesOf("billing"))),
-                    check(billing, "major upgrade", () -> upgrades(nodesOf("billing"))),
-                    check(stock, "raising and lowering", () -> changesMaxConnections(nodesOf("stock"))),
-                    check(stock, "stop and start", () -> stopsAndStarts(nodesOf("stock"))),
-                    check(stock, "paused and delayed standby", () -> reportsHeldReplay(nodesOf("stock"))));
+                    check(threads, "point-in-time recovery, removal and its rollback", () -> {
+                        recoversDroppedTable(nodesOf("orders"));
+                        removesCluster(nodesOf("orders"));
+                    }),
+                    check(threads, "staging copy and major upgrade", () -> {
+                        createsStagingCopy(nodesOf("billing"));
+                        upgrades(nodesOf("billing"));
+                    }),
+                    check(threads, "restarts, and a paused and delayed standby", () -> {
+                        changesMaxConnections(nodesOf("stock"));
+                        stopsAndStarts(nodesOf("stock"));
+                        reportsHeldReplay(nodesOf("stock"));
+                    }));
         }
     }
 
@@ -94,8 +90,8 @@ class LifecycleTest {
         void run() throws IOException, InterruptedException;
     }
 
-    private static DynamicTest check(ExecutorService cluster, String name, Check check) {
-        Future<String> result = cluster.submit(() -> {
+    private static DynamicTest check(ExecutorService threads, String name, Check check) {
+        Future<String> result = threads.submit(() -> {
             check.run();
             return name;
         });
@@ -346,14 +342,6 @@ class LifecycleTest {
     private static void awaitEvent(RunbookHost host, String event, String details) {
         eventually(() -> assertThat(host.run("pgbaton cluster event --cluster $CLUSTER --json --event " + event))
                 .contains(details));
-    }
-
-    private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(1))
-                .dontCatchUncaughtExceptions()
-                .untilAsserted(assertion);
     }
 
     private static List<RunbookHost> nodesOf(String cluster) {

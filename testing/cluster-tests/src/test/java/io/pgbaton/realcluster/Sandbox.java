@@ -1,9 +1,22 @@
 package io.pgbaton.realcluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.access.FailoverApi;
+import io.pgbaton.fleet.access.ServerClient;
+import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.FleetDirectory;
+import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.plan.Secrets;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Fleet;
 import java.io.IOException;
 import java.net.URI;
@@ -12,27 +25,37 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Runs the program behind `./sandbox` with the real distribution, in a dedicated directory and port range.
-final class Sandbox {
+/// A JUnit extension that provides one fleet for a test class. It runs the program behind `./sandbox` with the real
+/// distribution, in a dedicated directory and port range.
+final class Sandbox implements BeforeAllCallback, AfterAllCallback {
 
     private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path directory;
-    private final int basePort;
+    private final List<String> options;
     private final HttpClient http = HttpClient.newHttpClient();
+    private Path directory = Path.of("");
+    private int basePort;
 
-    private Sandbox(Path directory, int basePort) {
-        this.directory = directory;
-        this.basePort = basePort;
+    private Sandbox(List<String> options) {
+        this.options = options;
     }
 
     /// The exit status and output of a command.
@@ -43,26 +66,126 @@ final class Sandbox {
         }
     }
 
-    static Sandbox up(String... options) throws IOException, InterruptedException {
+    /// Takes the options of `./sandbox up`.
+    static Sandbox with(String... options) {
         // a slow machine takes seconds to restart a killed agent, which must return within its lease
-        return upWithDefaultLease(Stream.concat(Stream.of("--agent", "lease=10s"), Stream.of(options))
-                .toArray(String[]::new));
+        return new Sandbox(Stream.concat(Stream.of("--agent", "lease=10s"), Stream.of(options))
+                .toList());
     }
 
-    static Sandbox upWithDefaultLease(String... options) throws IOException, InterruptedException {
-        // outside the repository, because the servers' unprivileged OS user must be able to read it
-        Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        int basePort = FreePort.nextFleetRange();
-        var sandbox = new Sandbox(directory.resolve("fleet"), basePort);
-        List<String> arguments = new ArrayList<>(List.of("up", "--base-port", Integer.toString(basePort)));
-        arguments.addAll(List.of(options));
-        Result up = sandbox.run(arguments.toArray(String[]::new));
-        if (up.status() != 0) {
-            sandbox.close();
-            throw new IllegalStateException("failed to start the sandbox: " + up.errors() + up.output());
+    static Sandbox withDefaultLease(String... options) {
+        return new Sandbox(List.of(options));
+    }
+
+    /// Gives the clusters these major versions in turn. Keeps the default version if `./verify --postgres` selects
+    /// one, or if one of the versions is missing.
+    Sandbox preferring(List<Integer> majors) {
+        if (!System.getenv().getOrDefault("PG_BINDIR", "").isBlank()
+                || majors.stream()
+                        .anyMatch(major -> PostgresBinaries.ofVersion(major).isEmpty())) {
+            return this;
         }
-        return sandbox;
+        return new Sandbox(Stream.concat(options.stream(), majors.stream().map(major -> "--postgres=" + major))
+                .toList());
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+        start();
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
+        close();
+    }
+
+    void start() throws IOException, InterruptedException {
+        // outside the repository, because the servers' unprivileged OS user must be able to read it
+        Path parent = Files.createTempDirectory(Path.of("/var/tmp"), "pgbaton-e2e-");
+        Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwxr-xr-x"));
+        directory = parent.resolve("fleet");
+        basePort = FreePort.nextFleetRange();
+        Result up = run(Stream.concat(Stream.of("up", "--base-port=" + basePort), options.stream())
+                .toArray(String[]::new));
+        assertThat(up.status())
+                .as("./sandbox up: %s%s", up.errors(), up.output())
+                .isZero();
+    }
+
+    /// Returns the first cluster to the state in which a test starts: every node runs, n1 is the primary, and
+    /// automatic failover is armed.
+    void restore() throws IOException, InterruptedException {
+        Fleet fleet = fleet();
+        ClusterPlan orders = fleet.plan().clusters().getFirst();
+        orders.nodes().forEach(node -> fleet.host(node).start());
+        awaitArmed();
+        if (!view().isPrimary(new NodeId(1))) {
+            succeeds("standby switchover --cluster orders --to n1");
+            awaitArmed();
+            eventually(() -> succeeds("cluster show orders"));
+        }
+    }
+
+    void awaitArmed() {
+        Fleet fleet = fleet();
+        ClusterPlan cluster = fleet.plan().clusters().getFirst();
+        eventually(() -> assertThat(fleet.servers().isFullyStreaming(cluster))
+                .as("all standbys stream")
+                .isTrue());
+        new FailoverApi(fleet.login()).rearm(cluster);
+    }
+
+    /// Returns the failover service's view of the cluster `orders`.
+    ClusterView view() {
+        return new FailoverApi(fleet().login()).view("orders");
+    }
+
+    /// Runs a query as the superuser, and returns the first column.
+    List<String> query(NodePlan node, String sql) {
+        ServerClient servers = new ServerClient(fleet().login(), Duration.ofSeconds(15));
+        List<String> values = new ArrayList<>();
+        try (Connection connection = servers.connect(node, Secrets.SUPERUSER, "postgres");
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+        } catch (SQLException e) {
+            throw new FleetException("Failed to query " + node.label() + ": " + e.getMessage(), e);
+        }
+        return values;
+    }
+
+    /// Moves a node of `orders` to a location, and waits until the failover service knows it.
+    void locate(int number, String location) throws IOException {
+        Fleet fleet = fleet();
+        Files.writeString(agentConf(number), "location = " + location + "\n", StandardOpenOption.APPEND);
+        fleet.host(fleet.plan().clusters().getFirst().nodes().get(number - 1)).reload();
+        eventually(() -> assertThat(view().member(new NodeId(number))
+                        .orElseThrow()
+                        .profile()
+                        .election()
+                        .location())
+                .isEqualTo(location));
+    }
+
+    /// Runs a CLI command that must succeed, and returns its output. Spaces separate the arguments.
+    String succeeds(String command) throws IOException, InterruptedException {
+        Result result = pgbaton(command.split(" ", -1));
+        assertThat(result.status())
+                .as("%s: %s%s", command, result.output(), result.errors())
+                .isZero();
+        return result.output();
+    }
+
+    /// Does not install an exception handler, which concurrent callers would share.
+    static void eventually(ThrowingRunnable assertion) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .dontCatchUncaughtExceptions()
+                .ignoreExceptions()
+                .untilAsserted(assertion);
     }
 
     Result run(String... arguments) throws IOException, InterruptedException {
@@ -119,7 +242,10 @@ final class Sandbox {
             process.destroyForcibly();
             throw new IllegalStateException(String.join(" ", command) + " timed out: " + Files.readString(errors));
         }
-        return new Result(process.exitValue(), Files.readString(output), Files.readString(errors));
+        Result result = new Result(process.exitValue(), Files.readString(output), Files.readString(errors));
+        Files.delete(output);
+        Files.delete(errors);
+        return result;
     }
 
     /// Returns the administrator's token for the services.
@@ -204,9 +330,10 @@ final class Sandbox {
 
     /// Stops all processes and deletes all files.
     void close() throws IOException, InterruptedException {
-        run("down", "--purge");
         Path parent = directory.getParent();
         if (parent != null) {
+            TestDirectories.keepLogs(parent);
+            run("down", "--purge");
             Files.deleteIfExists(parent);
         }
     }

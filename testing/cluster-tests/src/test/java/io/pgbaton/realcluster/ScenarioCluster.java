@@ -23,18 +23,13 @@ import io.pgbaton.fleet.run.Fleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/// The scenarios of [CoreScenarios] on one cluster of three nodes. Each one leaves the cluster healthy.
+/// The scenarios of [MajorVersionsTest] on one cluster of three nodes. Each one leaves the cluster healthy.
 final class ScenarioCluster {
 
     static final String PASSFILE_ENTRY = "*:*:*:baton:least-privilege\n";
@@ -65,7 +60,8 @@ final class ScenarioCluster {
     void switchesToDocumentedRole() throws IOException, InterruptedException {
         NodePlan primary = servers.requirePrimary(cluster);
         for (NodePlan node : cluster.nodes()) {
-            assertThat(query(node, "SHOW server_version")).allMatch(text -> text.startsWith(version.major() + "."));
+            assertThat(sandbox.query(node, "SHOW server_version"))
+                    .allMatch(text -> text.startsWith(version.major() + "."));
             Path conf = fleet.folder().agentConf(node);
             Files.writeString(conf, Files.readString(conf).replace("user=pgbaton ", "user=baton "));
         }
@@ -80,14 +76,14 @@ final class ScenarioCluster {
                 primary.conninfo(Secrets.SUPERUSER, "postgres") + " connect_timeout=30 passfile=" + sandbox.passfile());
         if (version.has(Feature.GRANTABLE_ADMINISTRATION)) {
             assertThat(created.status()).as(created.errors()).isZero();
-            assertThat(query(primary, "SELECT rolsuper FROM pg_roles WHERE rolname = 'baton'"))
+            assertThat(sandbox.query(primary, "SELECT rolsuper FROM pg_roles WHERE rolname = 'baton'"))
                     .containsExactly("f");
         } else {
             assertThat(created.errors()).contains("createuser --superuser --replication");
             servers.execute(primary, "postgres", List.of("CREATE ROLE baton LOGIN SUPERUSER REPLICATION"));
         }
         if (version.has(Feature.RESERVED_CONNECTIONS)) {
-            assertThat(query(primary, """
+            assertThat(sandbox.query(primary, """
                             SELECT pg_has_role('baton', 'pg_use_reserved_connections', 'USAGE')
                                AND has_function_privilege('baton', 'pg_log_standby_snapshot()', 'EXECUTE')
                             """)).containsExactly("t");
@@ -99,7 +95,7 @@ final class ScenarioCluster {
         for (NodePlan node : cluster.nodes()) {
             fleet.host(node).reload();
             await("the agent of " + node.label() + " uses the role")
-                    .untilAsserted(() -> assertThat(query(node, agents)).containsExactly("baton"));
+                    .untilAsserted(() -> assertThat(sandbox.query(node, agents)).containsExactly("baton"));
         }
         awaitHealthy();
     }
@@ -111,7 +107,7 @@ final class ScenarioCluster {
         List<AcknowledgedRow> acknowledged = failOverWithSuspendedSenders(old, FaultTarget.POSTMASTER, 2);
 
         assertThat(rowsOfAllNodes().lost(acknowledged)).isEmpty();
-        assertThat(query(servers.requirePrimary(cluster), "SELECT DISTINCT usename FROM pg_stat_replication"))
+        assertThat(sandbox.query(servers.requirePrimary(cluster), "SELECT DISTINCT usename FROM pg_stat_replication"))
                 .containsExactly("baton");
     }
 
@@ -188,8 +184,10 @@ final class ScenarioCluster {
 
         assertThat(rowsOfAllNodes().lost(client.log())).isEmpty();
         for (NodePlan node : cluster.nodes()) {
-            assertThat(query(node, "SHOW max_connections")).as(node.label()).containsExactly("90");
-            assertThat(query(node, "SHOW max_worker_processes")).containsExactly("9");
+            assertThat(sandbox.query(node, "SHOW max_connections"))
+                    .as(node.label())
+                    .containsExactly("90");
+            assertThat(sandbox.query(node, "SHOW max_worker_processes")).containsExactly("9");
         }
     }
 
@@ -197,7 +195,7 @@ final class ScenarioCluster {
     void losesNoRowWithHostInSynchronousMode() {
         NodePlan old = servers.requirePrimary(cluster);
         await("both standbys are synchronous")
-                .untilAsserted(() -> assertThat(query(old, "SELECT sync_state FROM pg_stat_replication"))
+                .untilAsserted(() -> assertThat(sandbox.query(old, "SELECT sync_state FROM pg_stat_replication"))
                         .containsExactly("quorum", "quorum"));
         awaitHealthy();
 
@@ -220,7 +218,7 @@ final class ScenarioCluster {
                             .allMatch(node ->
                                     SurvivingRows.on(node, servers).ids().contains(first)));
             List<Long> senders =
-                    query(primary, "SELECT pid FROM pg_stat_replication ORDER BY application_name").stream()
+                    sandbox.query(primary, "SELECT pid FROM pg_stat_replication ORDER BY application_name").stream()
                             .limit(count)
                             .map(Long::valueOf)
                             .toList();
@@ -259,21 +257,6 @@ final class ScenarioCluster {
     private void awaitHealthy() {
         await("both standbys stream").until(() -> servers.isFullyStreaming(cluster));
         failover.rearm(cluster);
-    }
-
-    /// Returns the first column.
-    private List<String> query(NodePlan node, String sql) {
-        List<String> values = new ArrayList<>();
-        try (Connection connection = servers.connect(node, Secrets.SUPERUSER, "postgres");
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(sql)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
-        } catch (SQLException e) {
-            throw new FleetException("Failed to query " + node.label() + ": " + e.getMessage(), e);
-        }
-        return values;
     }
 
     /// Does not install an exception handler, which the threads of all clusters would share.

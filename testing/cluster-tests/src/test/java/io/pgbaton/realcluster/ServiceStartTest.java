@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Starts the distribution's services with configurations that make them exit immediately, without Kafka or a
 /// database.
-@Tag("integration")
+@Tag("tools")
 class ServiceStartTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

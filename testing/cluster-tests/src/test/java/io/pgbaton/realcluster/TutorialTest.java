@@ -20,15 +20,11 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs the commands of docs/getting-started/tutorial.md exactly as they are written.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("integration")
+@Tag("features")
 class TutorialTest {
 
     private static final int MAX_LINES = 60;
@@ -62,32 +58,34 @@ class TutorialTest {
         }
     }
 
+    /// The last step removes what the others inspect.
     @Test
-    @Order(1)
-    void tutorialIsShort() {
+    void tutorialCreatesClusterAndCleansUp() throws IOException {
+        tutorialIsShort();
+        everyCommandSucceeds();
+        createsPrimaryAndTwoStreamingStandbys();
+        createsWitness();
+        cleanupLeavesNoProcessOrPort();
+    }
+
+    private static void tutorialIsShort() {
         assertThat(blocks).as("the setup and the cleanup").hasSizeGreaterThan(1);
         assertThat(setup().lines().count()).isLessThanOrEqualTo(MAX_LINES);
     }
 
-    @Test
-    @Order(2)
-    void everyCommandSucceeds() throws IOException {
+    private static void everyCommandSucceeds() throws IOException {
         assertThat(session.done()).as(printed).isTrue();
         assertThat(printed)
                 .contains("node 1 is primary of orders", "node 2 is a standby of orders")
                 .contains("node 3 is a standby of orders", "orders-2 is primary of orders, term 2");
     }
 
-    @Test
-    @Order(3)
-    void createsPrimaryAndTwoStreamingStandbys() {
+    private static void createsPrimaryAndTwoStreamingStandbys() {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(roles()).containsExactly("standby", "primary with 2", "standby"));
     }
 
-    @Test
-    @Order(4)
-    void createsWitness() throws IOException {
+    private static void createsWitness() throws IOException {
         JsonNode cluster;
         try (InputStream response = URI.create("http://127.0.0.1:" + (port + 2) + "/api/v1/clusters/orders")
                 .toURL()
@@ -101,9 +99,7 @@ class TutorialTest {
                 .containsExactly("STANDBY", "PRIMARY", "STANDBY", "WITNESS");
     }
 
-    @Test
-    @Order(5)
-    void cleanupLeavesNoProcessOrPort() throws IOException {
+    private static void cleanupLeavesNoProcessOrPort() throws IOException {
         String all = session.execute(blocks.getLast());
 
         assertThat(session.done()).as(all).isTrue();

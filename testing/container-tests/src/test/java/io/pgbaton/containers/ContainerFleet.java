@@ -80,7 +80,7 @@ final class ContainerFleet implements AutoCloseable {
 
     /// Runs a command that must succeed, and returns its output.
     static String run(String line) {
-        return ExternalCommand.run(TIMEOUT, List.of("sh", "-c", "cd .. && " + line));
+        return ExternalCommand.run(TIMEOUT, List.of("sh", "-c", "cd ../.. && " + line));
     }
 
     String container(String service) {

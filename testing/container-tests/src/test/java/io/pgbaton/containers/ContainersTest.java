@@ -14,16 +14,13 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Runs Kafka, PostgreSQL, the agents and the services from docker-compose.yml, and tests failover when the
 /// primary's container is killed, paused or disconnected.
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("long")
+@Tag("containers")
 class ContainersTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -48,15 +45,18 @@ class ContainersTest {
         }
     }
 
-    @Test
-    @Order(1)
-    void bothClustersAreHealthy() {
+    @BeforeEach
+    void restoreFirstPrimary() {
         awaitHealthy();
+        if (!fleet.writable().contains("orders-1")) {
+            ContainerFleet.run("docker exec " + fleet.container("failover")
+                    + " pgbaton standby switchover --cluster orders --to orders-1");
+            awaitHealthy();
+        }
         assertThat(fleet.writable()).containsExactly("orders-1");
     }
 
     @Test
-    @Order(2)
     void replacesKilledPrimaryAndSendsMail() throws IOException {
         fleet.runFromReadme("docker compose kill orders-1");
 
@@ -70,7 +70,6 @@ class ContainersTest {
     }
 
     @Test
-    @Order(3)
     void replacesPausedPrimaryAndRejoinsIt() {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker pause " + fleet.container(old));
@@ -81,7 +80,6 @@ class ContainersTest {
     }
 
     @Test
-    @Order(4)
     void fencesDisconnectedPrimaryAndRejoinsIt() {
         String old = fleet.writable().getFirst();
         ContainerFleet.run("docker network disconnect " + fleet.network() + " " + fleet.container(old));
@@ -95,7 +93,6 @@ class ContainersTest {
     /// The engine's packet filter drops traffic on this machine's bridges. It must not affect the network of
     /// `./bench chaos`.
     @Test
-    @Order(5)
     void engineDoesNotBlockTrafficBetweenNamespaces() throws IOException {
         String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
