@@ -43,8 +43,8 @@
     <test.processes>1</test.processes>
     <!-- Most test JVMs end before the optimizing compiler (level 4) pays for the CPU that it takes from servers. -->
     <test.compiler.level>1</test.compiler.level>
-    <!-- The JUnit tags to skip. The profiles quick-tests and long-tests select the other tiers. -->
-    <test.skipped>long</test.skipped>
+    <!-- The JUnit tag expression of the tests to run. ./verify sets it for each shard in .ci/shards. -->
+    <test.tags>none()</test.tags>
     <!-- Interrupts a test or setup method that hangs, so that it fails with a stack trace. -->
     <test.timeout>10m</test.timeout>
 
@@ -226,16 +226,6 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5-api</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>driver</artifactId>
         <version>${playwright.version}</version>
@@ -348,8 +338,8 @@
           <version>${surefire-plugin.version}</version>
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <excludedGroups>${test.skipped}</excludedGroups>
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compiler.level} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <groups>${test.tags}</groups>
+            <argLine>-Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${test.compiler.level} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -410,17 +400,15 @@
 
   <profiles>
     <profile>
-      <id>quick-tests</id>
+      <!-- A test that -Dtest names runs whatever its shard is. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <test.skipped>integration | long</test.skipped>
-      </properties>
-    </profile>
-    <profile>
-      <id>long-tests</id>
-      <properties>
-        <test.skipped />
-        <test.compiler.level>4</test.compiler.level>
-        <test.timeout>60m</test.timeout>
+        <test.tags>any() | none()</test.tags>
       </properties>
     </profile>
     <!-- Adds a software bill of materials to a release. -->

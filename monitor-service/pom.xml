@@ -247,7 +247,7 @@
   <profiles>
     <!-- A real OIDC provider (170 MB) for the long tests. -->
     <profile>
-      <id>long-tests</id>
+      <id>keycloak</id>
       <build>
         <plugins>
           <plugin>

@@ -11,11 +11,6 @@
   <name>pgbaton cluster tests</name>
   <description>Architecture rules, the simulation and end-to-end tests with real fleets</description>
 
-  <properties>
-    <!-- The simulation is CPU-bound. -->
-    <test.compiler.level>4</test.compiler.level>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>
@@ -108,16 +103,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.microsoft.playwright</groupId>
       <artifactId>playwright</artifactId>
       <scope>test</scope>
@@ -143,4 +128,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The simulation is CPU-bound, whereas the fleets of the other shards need the machine to themselves. -->
+    <profile>
+      <id>unit</id>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+        <test.processes>2</test.processes>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 
 /// Tests that an acknowledgment in an external service stops the escalation and unblocks a failover that is waiting
 /// for the minimum failover interval.
-@Tag("integration")
 @Tag("features")
 class AcknowledgementTest extends NotifierTestBase {
     private static final Secret HOOK_KEY = Secret.of("PagerDuty-signs-with-this");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs alone, because adding partitions would reorder the events of concurrent tests.
-@Tag("integration")
+@Tag("notifier")
 class AddedPartitionsTest extends NotifierTestBase {
     @Test
     void consumesPartitionsAddedAtRuntime() {

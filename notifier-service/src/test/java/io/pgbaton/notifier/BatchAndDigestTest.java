@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 /// Tests batch webhooks and email digests.
-@Tag("integration")
+@Tag("notifier")
 class BatchAndDigestTest extends NotifierTestBase {
     private static final int CLUSTERS = 100;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
 /// Tests the notifier while its database is unavailable. Each test has its own PostgreSQL server.
-@Tag("integration")
+@Tag("notifier")
 class DatabaseOutageTest extends NotifierTestBase {
     @AutoClose
     private final PostgresServer postgres = PostgresServer.running();

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 /// Tests that simultaneous alerts of many clusters are grouped.
-@Tag("integration")
+@Tag("notifier")
 class GroupedAlertTest extends NotifierTestBase {
 
     private ClusterEvent[] all(int clusters, EventKind kind) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 /// Tests incident notifications to email and webhook receivers against a real broker and database.
-@Tag("integration")
+@Tag("notifier")
 class IncidentsTest extends NotifierTestBase {
 
     @BeforeEach

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class KafkaOutageTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

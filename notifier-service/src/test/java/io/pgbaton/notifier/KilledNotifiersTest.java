@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills one of two notifiers at random, fifty times, while ten thousand events are delivered.
 @RealKafka
 @RealPostgres
-@Tag("long")
+@Tag("notifier")
 class KilledNotifiersTest {
 
     private static final int KILLS = Integer.getInteger("pgbaton.test.kills", 50);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that API-managed subscriptions are the same on all notifiers, regardless of their files.
 @RealKafka
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class ManagedSubscriptionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

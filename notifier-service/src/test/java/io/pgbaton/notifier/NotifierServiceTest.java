@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the configuration, REST API, health checks and metrics under Quarkus.
 @QuarkusTest
 @QuarkusTestResource(value = ServiceTestResources.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("notifier")
 class NotifierServiceTest extends NotifierApiTestBase {
 
     @BeforeEach

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
 /// Tests the whole notifier against a real broker, database and receivers.
-@Tag("integration")
+@Tag("notifier")
 class NotifierTest extends NotifierTestBase {
 
     @ConcurrentTest

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 /// Tests the notifier against two real Alertmanager replicas.
-@Tag("integration")
 @Tag("features")
 class RealAlertmanagerTest extends NotifierTestBase {
     private final ContractServer webhook = new ContractServer(_ -> new ContractServer.Reply(200, ""));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPostgres
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-@Tag("integration")
+@Tag("notifier")
 class ReplacedTopicTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(45);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the service under Quarkus with authentication enabled.
 @QuarkusTest
 @QuarkusTestResource(value = SecuredNotifier.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("notifier")
 class SecuredNotifierTest extends NotifierApiTestBase {
     private static final String FORM = "application/x-www-form-urlencoded";
 

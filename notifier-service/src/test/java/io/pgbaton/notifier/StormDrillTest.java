@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Simulates a thousand clusters that lose their primaries within one second and then fail over.
 @RealKafka
 @RealPostgres
-@Tag("long")
+@Tag("notifier")
 class StormDrillTest {
 
     private static final int CLUSTERS = 1_000;

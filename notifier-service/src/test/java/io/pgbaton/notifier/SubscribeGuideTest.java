@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the example programs and files of the manual's page on consuming events.
 @RealKafka
 @RealPostgres
-@Tag("long")
+@Tag("notifier")
 class SubscribeGuideTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

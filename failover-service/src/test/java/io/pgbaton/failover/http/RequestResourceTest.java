@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /// Calls the resource methods directly, as Quarkus does, against a real Kafka broker.
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class RequestResourceTest {
 
     private static final String UNREACHABLE = "127.0.0.1:1";

@@ -38,7 +38,7 @@ class BrokerLimitsTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("failover")
     void readsLimitsFromBroker(@TempDir Path directory) throws InterruptedException {
         BrokerSettings single = BrokerSettings.single(directory, FreePort.next(), FreePort.next());
         Map<String, String> limits =

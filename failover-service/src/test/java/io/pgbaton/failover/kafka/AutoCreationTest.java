@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three brokers that auto-create topics with one partition and one replica, as Kafka does by default.
-@Tag("integration")
+@Tag("failover")
 class AutoCreationTest {
 
     private static final int PARTITIONS = 2;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The service loses its broker or its consumer group session.
-@Tag("integration")
+@Tag("failover")
 class BrokerOutageTest {
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class FailoverOverKafkaTest {
 
     /// The tests share it, because Kafka delays the first rebalance of an empty group by three seconds. Each test has

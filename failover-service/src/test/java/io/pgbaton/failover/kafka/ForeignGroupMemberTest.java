@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// H6: any client that joins the failover services' consumer group receives partitions, whose clusters then have no
 /// owner.
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class ForeignGroupMemberTest {
 
     private static final Duration SESSION = Duration.ofSeconds(6);

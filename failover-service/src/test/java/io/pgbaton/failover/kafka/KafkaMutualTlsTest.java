@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the errors reported for a broker that authenticates clients with the fleet's certificates.
-@Tag("integration")
+@Tag("failover")
 class KafkaMutualTlsTest {
 
     private static final String LOOPBACK = "127.0.0.1";

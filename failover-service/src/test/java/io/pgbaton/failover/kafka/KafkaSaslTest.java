@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the service with TLS, SASL and the ACLs that docs/installation/kafka.md lists for it.
-@Tag("integration")
 @Tag("features")
 class KafkaSaslTest {
 

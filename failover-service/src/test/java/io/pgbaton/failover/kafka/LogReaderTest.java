@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @RealKafka
 @ExtendWith(WithoutTopics.class)
-@Tag("integration")
+@Tag("failover")
 class LogReaderTest {
 
     private static final List<TopicPartition> HEARTBEATS =

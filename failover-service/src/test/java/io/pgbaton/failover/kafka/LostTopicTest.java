@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A topic is deleted, and then a primary fails.
-@Tag("long")
+@Tag("failover")
 class LostTopicTest {
 
     private static final int PARTITIONS = 2;

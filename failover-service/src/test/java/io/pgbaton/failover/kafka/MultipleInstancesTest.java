@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /// Two instances that share one Kafka cluster (rules O1 to O4).
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class MultipleInstancesTest {
 
     /// The tests share them, because Kafka delays the first rebalance of an empty group by three seconds. Each test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @RealKafka
 @ExtendWith(WithoutTopics.class)
-@Tag("integration")
+@Tag("failover")
 class NonTransactionalSenderTest {
 
     private static final TopicPartition HEARTBEATS = LogReader.heartbeatsOf(0);

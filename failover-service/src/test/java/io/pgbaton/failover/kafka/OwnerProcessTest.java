@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Suspends and kills instances that run in separate processes. They do not leave the consumer group, so the group
 /// must detect the failure (rule O3).
-@Tag("integration")
+@Tag("failover")
 class OwnerProcessTest {
 
     private static final int PARTITIONS = 1;

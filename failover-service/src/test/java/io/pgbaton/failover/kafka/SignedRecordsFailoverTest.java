@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Rule D3: a client that can write to Kafka but has no keys cannot affect a cluster.
 @RealKafka
 @ExtendWith(WithoutTopics.class)
-@Tag("integration")
+@Tag("failover")
 class SignedRecordsFailoverTest {
 
     private final KafkaSettings plain;

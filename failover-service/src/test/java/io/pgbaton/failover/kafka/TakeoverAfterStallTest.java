@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Rule O1: what a new owner knows about the primary's last renewal after a gap in the heartbeats.
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class TakeoverAfterStallTest {
 
     private static final Duration STALL = Duration.ofSeconds(4);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two brokers that reject an explicit placement for the dead-letter topic.
-@Tag("integration")
+@Tag("failover")
 public class TopicCreationTest {
 
     private static final int PARTITIONS = 4;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealKafka
-@Tag("integration")
+@Tag("failover")
 class TransactionalJournalTest {
 
     private static final TopicPartition VIEWS = new TopicPartition(Topic.VIEWS.topicName(), 0);

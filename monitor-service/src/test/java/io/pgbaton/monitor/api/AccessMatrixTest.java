@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @WithTestResource(SecuredMonitor.class)
-@Tag("integration")
+@Tag("monitor")
 class AccessMatrixTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests the browser security headers, and that the web UI works with them.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class BrowserSecurityTest extends MonitorApiTestBase {
 
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = DegradedStartTest.Degraded.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("monitor")
 class DegradedStartTest extends MonitorApiTestBase {
 
     private static final String WARNING = "This service listens on 0.0.0.0 without TLS and authentication";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @WithTestResource(SecuredMonitor.class)
-@Tag("integration")
+@Tag("monitor")
 class HostileClientsTest {
 
     /// The limit in the service's configuration.

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = Keycloak.class, restrictToAnnotatedClass = true)
-@Tag("long")
+@Tag("monitor")
 class OidcLoginTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

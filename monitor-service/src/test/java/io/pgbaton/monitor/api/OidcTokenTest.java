@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @QuarkusTestResource(value = FakeOidcProviderResource.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("monitor")
 class OidcTokenTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the whole service with a real broker and history database.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class RunningMonitorTest extends MonitorApiTestBase {
 
     /// Removes the trailing comma that the exporter writes after the last label.

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /// Tests Prometheus and the shipped dashboard against a running monitor. One of the clusters has two primaries.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class ScrapedMonitorTest extends MonitorApiTestBase {
 
     private static final Path DASHBOARD = Path.of("..", "distribution", "src", "grafana", "pgbaton.json");

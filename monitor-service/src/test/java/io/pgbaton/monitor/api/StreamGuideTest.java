@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// Runs the stream example from docs/monitoring/consuming-events.md verbatim.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class StreamGuideTest extends MonitorApiTestBase {
 
     private static final Pattern COMMAND = Pattern.compile("(?ms)^```bash\\n# stream.sh\\n(.*?)^```$");

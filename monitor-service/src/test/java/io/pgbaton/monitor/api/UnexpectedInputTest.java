@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// document.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class UnexpectedInputTest extends MonitorApiTestBase {
 
     private static final List<String> VALUES = List.of(

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// description and the documented examples.
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
-@Tag("integration")
+@Tag("monitor")
 class WebApiTest extends MonitorApiTestBase {
 
     private static final Pattern NEXT = Pattern.compile("<([^>]+)>; rel=\"next\"");

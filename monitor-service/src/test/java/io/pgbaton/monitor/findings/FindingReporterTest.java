@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("monitor")
 class FindingReporterTest {
 
     /// Other tests publish events to the same broker, so this cluster name is unique.

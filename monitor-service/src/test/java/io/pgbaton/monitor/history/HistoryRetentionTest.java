@@ -45,7 +45,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests rollups, partitions and retention. Each test uses a new schema.
 @RealPostgres
-@Tag("integration")
+@Tag("monitor")
 class HistoryRetentionTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");

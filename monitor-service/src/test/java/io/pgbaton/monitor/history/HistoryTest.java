@@ -40,7 +40,7 @@ import org.junit.jupiter.api.TestInstance;
 
 @RealPostgres
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
+@Tag("monitor")
 class HistoryTest {
 
     private static final AtomicInteger CLUSTERS = new AtomicInteger();

@@ -21,7 +21,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Opens history databases of earlier formats that contain users' views and grants.
 @RealPostgres
-@Tag("integration")
+@Tag("monitor")
 class HistoryUpgradeTest {
 
     private static final String FORMAT_1 = "1";

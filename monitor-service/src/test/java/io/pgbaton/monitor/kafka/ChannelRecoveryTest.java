@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /// whether the live state is current.
 @QuarkusTest
 @QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
-@Tag("long")
+@Tag("monitor")
 class ChannelRecoveryTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

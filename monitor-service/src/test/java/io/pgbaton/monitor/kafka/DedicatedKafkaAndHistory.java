@@ -83,6 +83,12 @@ public final class DedicatedKafkaAndHistory implements QuarkusTestResourceLifecy
                 Path.of(System.getProperty(PREFIX + "history")), Integer.getInteger(PREFIX + "historyPort"));
     }
 
+    /// Runs after the resources that configure the shared broker, to override their settings.
+    @Override
+    public int order() {
+        return 1;
+    }
+
     @Override
     public void stop() {
         broker().close();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(value = DedicatedKafkaAndHistory.class, restrictToAnnotatedClass = true)
 @QuarkusTestResource(value = RequiredSignatures.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("monitor")
 class SignedChannelsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

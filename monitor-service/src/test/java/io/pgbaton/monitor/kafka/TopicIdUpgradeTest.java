@@ -28,7 +28,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Opens a history database whose offsets were stored without topic IDs.
 @RealKafka
 @RealPostgres
-@Tag("integration")
+@Tag("monitor")
 class TopicIdUpgradeTest {
 
     private static final String KEPT = "upgrade-kept";

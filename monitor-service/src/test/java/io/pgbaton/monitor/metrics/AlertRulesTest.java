@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the shipped alerting rules with promtool.
-@Tag("integration")
 @Tag("features")
 class AlertRulesTest {
 

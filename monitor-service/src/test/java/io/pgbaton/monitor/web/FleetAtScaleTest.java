@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /// It also prints the times, which are meaningful only on an idle machine.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
-@Tag("long")
+@Tag("monitor")
 class FleetAtScaleTest {
 
     private static final int CLUSTERS = Integer.getInteger("pgbaton.test.clusters", 5_000);

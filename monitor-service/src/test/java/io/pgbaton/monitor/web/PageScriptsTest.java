@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the web UI's scripts in Node.js, where the order of responses can be controlled.
-@Tag("integration")
+@Tag("monitor")
 class PageScriptsTest {
 
     private static final Path ASSETS = Path.of("src", "main", "resources", "META-INF", "resources", "assets");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the web UI with 2,000 clusters. Responses of the other services are stubbed in the browser.
 @QuarkusTest
 @QuarkusTestResource(value = LargeFleet.class, restrictToAnnotatedClass = true)
-@Tag("integration")
+@Tag("monitor")
 class WebUiTest {
 
     private static final int CLUSTERS = 2_000;

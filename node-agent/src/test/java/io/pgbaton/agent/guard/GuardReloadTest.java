@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// SIGHUP makes the guard switch to a new agent once that is ready, or change nothing. The agents are stubs.
-@Tag("integration")
+@Tag("agent")
 class GuardReloadTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests agent supervision and lease handling in the guard, with a stub agent and no PostgreSQL server.
-@Tag("integration")
+@Tag("agent")
 class GuardTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests the guard with a real PostgreSQL server that it started (rules L3, L5, L6).
-@Tag("integration")
+@Tag("agent")
 class GuardedServerTest {
 
     private static final Path DIRECTORY = TestDirectories.temporary("guarded");

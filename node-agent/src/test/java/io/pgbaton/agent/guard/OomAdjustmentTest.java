@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class OomAdjustmentTest {
 
     /// The test uses a high value, because only root can start from the unit's negative one.

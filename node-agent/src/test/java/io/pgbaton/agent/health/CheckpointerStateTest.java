@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class CheckpointerStateTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

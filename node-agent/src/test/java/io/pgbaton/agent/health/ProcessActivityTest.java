@@ -31,7 +31,7 @@ class ProcessActivityTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("agent")
     void distinguishesWorkingCheckpointerFromStoppedOne() {
         try (PostgresServer server = PostgresServer.running()) {
             ProcessActivity checkpointer =

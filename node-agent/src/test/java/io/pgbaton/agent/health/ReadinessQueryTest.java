@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("agent")
 class ReadinessQueryTest {
 
     private static final List<ServerVitals.Volume> DISKS = List.of(new ServerVitals.Volume("data", 5, 9));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("agent")
 class StatusQueryTest {
 
     private static final String RECOVERY_HAS_ENDED = "55000";

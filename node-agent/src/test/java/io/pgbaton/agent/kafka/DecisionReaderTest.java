@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class DecisionReaderTest {
     private static final ClusterId OWN = new ClusterId("filtered");
     private static final ClusterId NEIGHBOR = new ClusterId("filtered-neighbor");

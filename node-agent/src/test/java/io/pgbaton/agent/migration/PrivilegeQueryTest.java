@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /// Queries the privileges of a role on a real server.
 @RealPostgres
-@Tag("integration")
+@Tag("agent")
 class PrivilegeQueryTest {
 
     private static PrivilegeQuery.Privileges queryRights(PostgresServer server, String role, Optional<String> streaming)

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Controls a real PgBouncer in front of two independent servers. The test writes the views and runs the control
 /// loop itself. A frozen server stands for a lost host: its connections stay open and get no response.
-@Tag("integration")
+@Tag("agent")
 class PgBouncerControlTest {
 
     private static final ClusterId CLUSTER = new ClusterId("orders");

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class EnglishLogRetryTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

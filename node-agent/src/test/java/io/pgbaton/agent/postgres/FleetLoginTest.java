@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests how an agent with credentials authenticates to another node's server, which has a certificate of the same
 /// fleet.
-@Tag("integration")
+@Tag("agent")
 class FleetLoginTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A server that requests a cleartext or MD5 password receives nothing.
-@Tag("integration")
+@Tag("agent")
 class PasswordSecrecyTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

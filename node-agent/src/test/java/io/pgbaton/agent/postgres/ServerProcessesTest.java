@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class ServerProcessesTest {
 
     /// A term is released when no server process is left. A process that is missed could keep writing alongside the

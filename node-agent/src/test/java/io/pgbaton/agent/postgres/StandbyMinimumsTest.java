@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class StandbyMinimumsTest {
 
     /// As on Debian, the configuration file is outside the data directory.

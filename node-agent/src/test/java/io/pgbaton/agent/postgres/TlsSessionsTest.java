@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The agent's connections handle TLS keywords as libpq does. Runs against a real server with TLS.
-@Tag("integration")
+@Tag("agent")
 class TlsSessionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("agent")
 class AgentKafkaOutageTest {
 
     @Test
@@ -43,7 +43,7 @@ class AgentKafkaOutageTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void resumesHeartbeatsAndLosesNoEventAfterOutage() {
         Path directory = TestDirectories.temporary("kafka-away");
         try (KafkaBroker broker = KafkaBroker.startIn(directory);

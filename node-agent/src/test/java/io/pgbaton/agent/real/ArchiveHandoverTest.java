@@ -29,7 +29,6 @@ class ArchiveHandoverTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
-    @Tag("integration")
     @Tag("features")
     void archivesBacklogAfterFailoverAndAfterSwitchoverWithHangingArchive(KafkaBroker broker) throws IOException {
         failOverAndSwitchBack(broker, PostgresBinaries.find());
@@ -38,7 +37,7 @@ class ArchiveHandoverTest {
     /// The archiver and the order of a shutdown differ between these versions.
     @ParameterizedTest
     @ValueSource(ints = {13, 18})
-    @Tag("long")
+    @Tag("agent-long")
     void archivesBacklogOnOldestAndNewestVersion(int major, KafkaBroker broker) throws IOException {
         failOverAndSwitchBack(broker, PostgresBinaries.assumeVersion(major));
     }
@@ -89,7 +88,7 @@ class ArchiveHandoverTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("agent")
     void skipsTimelinesThatAnotherServerHasArchived(TestCluster cluster) throws IOException {
         PrimaryChanges changes = new PrimaryChanges(cluster);
         TestNode first = cluster.node(1);
@@ -141,7 +140,7 @@ class ArchiveHandoverTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("agent")
     void skipsDuplicatesButNotSegmentsThatFailInOutage(TestCluster cluster) throws IOException {
         PrimaryChanges changes = new PrimaryChanges(cluster);
         TestNode first = cluster.node(1);
@@ -181,7 +180,7 @@ class ArchiveHandoverTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void primaryWithoutStandbysDoesNotWaitForHangingArchive(TestCluster cluster) throws IOException {
         TestNode only = cluster.node(1);
         TestArchive archive = startArchiving(cluster, only);

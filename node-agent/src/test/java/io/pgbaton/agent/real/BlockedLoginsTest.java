@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /// A primary that serves its open sessions while a lock on `pg_authid` blocks every login and every query of
 /// `pg_stat_activity`. A `VACUUM FULL` that waits for an open transaction can cause this.
 @RealCluster
-@Tag("long")
+@Tag("agent-long")
 class BlockedLoginsTest {
 
     /// Several times as long as the timeouts of these nodes.

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class BlockedReplayTest {
 
     private static final int ROWS = 1000;

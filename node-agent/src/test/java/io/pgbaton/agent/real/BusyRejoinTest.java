@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Nodes rejoin by the cheapest method after a primary is lost in the middle of heavy writes (rules R2, R3).
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class BusyRejoinTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String RETAINING = "SELECT count(*) FROM pg_replication_slots WHERE temporary";
@@ -35,7 +35,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void partialRecordThatCrossesSegmentsDoesNotBlockStreaming(TestCluster cluster) throws Exception {
         // The record ends in the middle of the next segment's first page. Each page has a header of 24 bytes.
         followAfterPartialRecord(
@@ -115,7 +115,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void newPrimaryRetainsWalThatOldPrimaryNeedsForRewind(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
@@ -134,7 +134,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void clonesRewoundNodeIfWalExceededRetentionLimit(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
@@ -154,7 +154,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void divergedWalThatWasNeverReplayedNeedsNoClone(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
@@ -181,7 +181,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void rejoinsAlthoughOldDataCannotBeDeleted(TestCluster cluster) throws IOException {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);
@@ -207,7 +207,7 @@ class BusyRejoinTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void standbyFollowsAfterReplayBacklogThatOutlastsTimeout(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         first.server.execute("CREATE TABLE t ()");

@@ -10,14 +10,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("features")
 class CascadeTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /// A standby retains less WAL than its primary, and a cloned standby has none from before the clone.
     @Test
-    @Tag("features")
     void streamsFromPrimaryFirstIfUpstreamLacksWal(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class CloneTest {
 
     private static final String RATE_LIMIT = "pg_basebackup_options = '--max-rate=8M'";
@@ -57,7 +57,7 @@ class CloneTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void retriesKilledBaseBackup(TestCluster cluster) throws Exception {
         cluster.primary(1);
         TestNode node = nodeWithRequestedClone(cluster, 2, RATE_LIMIT);
@@ -74,7 +74,7 @@ class CloneTest {
 
     /// Simulates a data directory that is a mount point and cannot be renamed.
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void clonesInPlaceIfDirectoryCannotBeRenamed(TestCluster cluster) throws Exception {
         cluster.primary(1);
         TestNode node = cluster.node(2, RATE_LIMIT);
@@ -97,7 +97,7 @@ class CloneTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void appliesTablespaceMappingAfterInterruptedClone(TestCluster cluster) throws Exception {
         TestNode primary = cluster.primary(1);
         Path sourceLocation = primary.createDirectory("space");
@@ -140,7 +140,7 @@ class CloneTest {
 
     /// The copy is as large as the primary and would leave no disk space for the next attempt.
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void removesCloneThatCannotBeCompleted(TestCluster cluster) throws Exception {
         TestNode primary = cluster.primaryWithExternalHbaFile(1);
         Path etc = primary.server.dataDirectory().resolveSibling("etc");
@@ -157,7 +157,7 @@ class CloneTest {
     /// PostgreSQL starts the WAL receiver only after it has replayed the local WAL, which takes as long as the
     /// delay.
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void leavesRestartedDelayedStandbyAlone(TestCluster cluster) throws Exception {
         TestNode primary = cluster.primary(1);
         primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class FailoverTest {
 
     private static final String SLOTS = "use_replication_slots = true";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The owner of the state directory can change the node's promises and hold its lock.
-@Tag("integration")
+@Tag("agent")
 class ForeignStateTest {
 
     private final OsUser user = OsUser.forServers();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// An attacker writes a view with a false address for the primary to Kafka.
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class ForgedAddressTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class HostLossTest {
 
     @Test
@@ -67,7 +67,7 @@ class HostLossTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void reclonesServerThatCannotBeRewound(TestCluster cluster) throws InterruptedException {
         TestNode first = cluster.primaryThatCannotBeRewound(1);
         cluster.standby(2);
@@ -89,7 +89,7 @@ class HostLossTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void r2NextAgentReportsRewindOfKilledAgent(TestCluster cluster) throws IOException {
         TestNode first = cluster.primary(1);
         cluster.standby(2);
@@ -126,7 +126,7 @@ class HostLossTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("agent-long")
     void r4ClonesInsteadOfRewindingIfAnotherTermOpenedSameTimeline(TestCluster cluster) {
         TestNode first = cluster.primary(1);
         TestNode second = cluster.standby(2);

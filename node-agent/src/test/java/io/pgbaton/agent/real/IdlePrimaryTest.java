@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// The write probe commits only when it has a reason to suspect a stall.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class IdlePrimaryTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Recovery settings that a restore left in a server's configuration. They matter because the agent always starts
 /// the server as a standby.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class InheritedSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// A primary accepts writes only while its lease is valid.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class LeaseTest {
 
     private static final Duration LEASE = Duration.ofSeconds(6);

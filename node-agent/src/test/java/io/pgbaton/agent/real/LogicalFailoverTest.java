@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A subscriber receives every row exactly once while the primary changes under load.
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class LogicalFailoverTest {
 
     private static final String SYNCHRONIZED = "SHOW synchronized_standby_slots";
@@ -28,7 +28,7 @@ class LogicalFailoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {16, 17, 18})
-    @Tag("long")
+    @Tag("agent-long")
     void subscriberSurvivesFiveFailoversAndFiveSwitchovers(int major, KafkaBroker broker) throws Exception {
         try (PublishingCluster nodes = new PublishingCluster(broker, major)) {
             nodes.start();

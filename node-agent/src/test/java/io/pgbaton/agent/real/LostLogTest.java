@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// A running agent detects that the decision log has lost its view, and offers the stored one (rule O6).
-@Tag("integration")
+@Tag("agent")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LostLogTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// PostgreSQL stops replay on a standby with lower limits than its primary, and cannot promote it until they are
 /// raised.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class LowSettingsTest {
 
     private static final String TOO_LOW = "max_connections is 100 on this standby but 120 on its primary";

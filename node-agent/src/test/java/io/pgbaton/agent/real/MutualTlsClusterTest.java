@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /// Agents that communicate over mutual TLS. Kafka and PostgreSQL do not use TLS in this test.
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class MutualTlsClusterTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

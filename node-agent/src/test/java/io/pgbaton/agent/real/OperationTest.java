@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Routine operations on one shared cluster. None may restart or fence the primary, or leak its password.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperationTest {
 

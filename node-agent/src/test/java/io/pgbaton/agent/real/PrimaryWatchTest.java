@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("features")
 class PrimaryWatchTest {
 
     @Test
-    @Tag("features")
     void witnessAndStandbyReportWhetherPrimaryResponds(TestCluster cluster) {
         TestNode primary = cluster.primary(1);
         cluster.standby(2);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Agents report which servers and agents are reachable from their hosts.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class ReachTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

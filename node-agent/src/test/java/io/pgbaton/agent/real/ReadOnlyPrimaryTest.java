@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class ReadOnlyPrimaryTest {
 
     /// A read replica with `default_transaction_read_only` keeps the setting when it is promoted.

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Replaces an existing server with a clone when the primary has removed the WAL that the server needs.
 @RealCluster
-@Tag("long")
+@Tag("agent-long")
 class RecloneTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("long")
+@Tag("agent-long")
 class ReinitTest {
     @Test
     void replacesHungOrUnstartableStandbyOncePerRequest(TestCluster cluster) throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that rejects its agent's login is alive. It is not fenced, and the cause is reported.
 @RealCluster
-@Tag("long")
+@Tag("agent-long")
 class RejectedAgentLoginTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

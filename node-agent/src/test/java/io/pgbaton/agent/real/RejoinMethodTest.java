@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /// A rejoin is reported only if it succeeded. If neither following nor rewinding can work, the node is cloned, and
 /// this is reported once.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class RejoinMethodTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

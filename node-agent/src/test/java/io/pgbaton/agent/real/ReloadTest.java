@@ -18,14 +18,13 @@ import org.junit.jupiter.api.Test;
 
 /// Sends HUP to the guard of a primary. A new agent takes over the lease without any interruption.
 @RealCluster
-@Tag("integration")
+@Tag("features")
 class ReloadTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int BUSY_PROCESSES = 4;
 
     @Test
-    @Tag("features")
     void primaryKeepsLeaseAndServerDuringReloadOnBusyHost(TestCluster cluster) throws Exception {
         TestNode node = cluster.primary(1, "guard = on");
         node.server.execute("CREATE TABLE t (n bigint)");

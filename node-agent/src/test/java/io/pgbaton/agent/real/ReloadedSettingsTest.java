@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// A changed setting either takes effect on a streaming standby, or the new agent reports what it needs.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class ReloadedSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

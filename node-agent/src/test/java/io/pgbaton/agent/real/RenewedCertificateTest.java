@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that presents the node's certificate, as configured by `pgbaton node enrol --postgres`.
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class RenewedCertificateTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

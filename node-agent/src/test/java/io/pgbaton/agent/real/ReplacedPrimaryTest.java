@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// Rule C1: a standby that appears to stream adopts a new term only if its WAL is part of the primary's history.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class ReplacedPrimaryTest {
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Failovers to a standby that has much WAL to replay or to fetch.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class ReplayBacklogTest {
     /// Rules F4a and F9. Replay takes one second for each of 12 segments, which exceeds `promote_check_timeout`.
     @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// Point-in-time recovery with the real pgBackRest, after failovers during an outage of the archive.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class RestoreAcrossFailoversTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

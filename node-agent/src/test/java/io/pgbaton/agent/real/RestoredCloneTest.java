@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /// Clones from backups taken with the real pgBackRest and Barman.
 @RealCluster
-@Tag("integration")
+@Tag("agent-long")
 class RestoredCloneTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -40,7 +40,6 @@ class RestoredCloneTest {
     }
 
     @Test
-    @Tag("long")
     void restoresBarmanBackup(TestCluster cluster) throws Exception {
         restoreAndCatchUpFromArchive(Tool.BARMAN, cluster);
     }
@@ -85,7 +84,6 @@ class RestoredCloneTest {
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    @Tag("long")
     void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, TestCluster cluster) throws Exception {
         TestNode primary = cluster.node(1);
         TestBackups backups = TestBackups.prepare(primary.server, tool);
@@ -104,7 +102,6 @@ class RestoredCloneTest {
 
     @ParameterizedTest
     @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
-    @Tag("long")
     void rejectsBackupOfAnotherCluster(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster others = new TestCluster(broker);
                 TestCluster cluster = new TestCluster(broker)) {
@@ -126,7 +123,6 @@ class RestoredCloneTest {
     }
 
     @Test
-    @Tag("long")
     void stopsAndRedoesRestoreOfKilledAgent(TestCluster cluster) throws Exception {
         TestNode primary = cluster.node(1);
         TestBackups backups = TestBackups.prepare(primary.server, Tool.BARMAN, "bandwidth_limit=6000");

@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("features")
 class RoleHooksTest {
 
     @Test
-    @Tag("features")
     void cleanSwitchoverRunsHooksAndNeedsNoRewind(TestCluster cluster) {
         TestNode first = cluster.primary(1, "role_change_command = 'echo $PGBATON_ROLE $PGBATON_TERM'");
         cluster.standby(2, "role_change_command = false");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /// `ALTER ROLE … SET` on the agent's role has no effect on the agent.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class RoleSettingsTest {
 
     private static final List<String> SETTINGS = List.of(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class SafetyTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Runs an agent with TLS, SASL authentication and the ACLs that docs/installation/kafka.md lists for an agent.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
+@Tag("agent")
 class SecuredKafkaTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /// Rule D3: a failover service that requires signatures accepts the records of an agent with credentials.
 @RealKafka
-@Tag("integration")
+@Tag("agent")
 class SignedAgentTest {
 
     private static final String FLEET = "prod";

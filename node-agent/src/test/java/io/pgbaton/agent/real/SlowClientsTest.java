@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// The port for load balancer health checks is also reachable by other clients.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class SlowClientsTest {
 
     private static final int CLIENTS = 250;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// A server that responds to every query but cannot commit.
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class StalledWritesTest {
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("integration")
+@Tag("agent")
 class SynchronousTest {
 
     private static final String NAMES = "SHOW synchronous_standby_names";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// The agent waits for slow operations instead of discarding the data directory.
 @RealCluster
-@Tag("long")
+@Tag("agent-long")
 class WaitingTest {
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the ordering of deliveries when a regular receiver is also an escalation receiver.
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class EscalationInLogTest {
 
     private final String incident = "inc_" + UUID.randomUUID();

@@ -26,7 +26,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Tests a rolling upgrade, in which old and new notifiers share the delivery log. The SQL is the previous
 /// release's.
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class LastReleaseTest {
 
     private static final String INSERT = """

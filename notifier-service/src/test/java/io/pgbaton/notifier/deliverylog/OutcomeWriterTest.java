@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class OutcomeWriterTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

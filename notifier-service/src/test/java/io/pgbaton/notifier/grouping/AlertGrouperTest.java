@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests grouping for one receiver while many clusters lose their primaries, with a manual clock.
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class AlertGrouperTest {
 
     private static final String ALL = "all";

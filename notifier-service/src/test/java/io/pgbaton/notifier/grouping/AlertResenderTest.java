@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class AlertResenderTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

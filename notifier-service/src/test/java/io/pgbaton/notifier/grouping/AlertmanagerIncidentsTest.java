@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Alertmanager identifies an alert by its labels, so the resolution must carry the same labels.
-@Tag("integration")
+@Tag("notifier")
 class AlertmanagerIncidentsTest extends ClusterFixtureTestBase {
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a replay neither opens an alert that is never resolved nor resolves an active one.
-@Tag("integration")
+@Tag("notifier")
 class DeliveryReplayTest extends ClusterFixtureTestBase {
 
     private void emitAndFailDelivery(EventKind kind) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the monitor's findings are opened, acknowledged and resolved like other incidents.
-@Tag("integration")
+@Tag("notifier")
 class FindingsAsIncidentsTest extends ClusterFixtureTestBase {
 
     private void openFinding(String finding, Severity severity, String thing) {

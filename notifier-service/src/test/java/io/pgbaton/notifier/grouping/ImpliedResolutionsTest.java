@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests incidents that are resolved without their usual resolving event.
-@Tag("integration")
+@Tag("notifier")
 class ImpliedResolutionsTest extends ClusterFixtureTestBase {
 
     @Test

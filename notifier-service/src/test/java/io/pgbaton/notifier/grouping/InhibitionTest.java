@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that only the consequences of another incident or of a request are inhibited.
-@Tag("integration")
+@Tag("notifier")
 class InhibitionTest extends ClusterFixtureTestBase {
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a silence applies to when an event occurs, not to when its digest is sent.
-@Tag("integration")
+@Tag("notifier")
 class SilencedDigestTest extends ClusterFixtureTestBase {
 
     private DigestScheduler digests() {

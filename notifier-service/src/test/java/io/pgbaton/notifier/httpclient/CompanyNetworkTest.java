@@ -57,7 +57,7 @@ class CompanyNetworkTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("notifier")
     void usesProxyOfEnvironmentOrReceiver() throws Exception {
         try (RunningProxy proxy = new RunningProxy(directory)) {
             environment.put("http_proxy", proxy.url());

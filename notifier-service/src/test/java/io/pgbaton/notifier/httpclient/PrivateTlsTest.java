@@ -141,7 +141,7 @@ class PrivateTlsTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("notifier")
     void tunnelsThroughProxy() throws Exception {
         try (RunningProxy proxy = new RunningProxy(directory)) {
             String host = "localhost:" + server.getAddress().getPort();

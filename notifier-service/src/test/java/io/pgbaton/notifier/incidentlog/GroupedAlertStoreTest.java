@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("notifier")
 class GroupedAlertStoreTest {
 
     private final String incident = "inc_" + UUID.randomUUID();

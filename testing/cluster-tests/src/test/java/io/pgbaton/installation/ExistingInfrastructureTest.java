@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs `init` and `join` from the tarball, with an existing history database and a Kafka that has its own CA and
 /// requires a password.
-@Tag("long")
+@Tag("installation")
 class ExistingInfrastructureTest {
 
     private static final String TARBALL = """

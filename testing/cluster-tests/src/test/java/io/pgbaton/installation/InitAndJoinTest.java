@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sets up a fleet with `init`, `token join` and `join`. Every server starts from the files that they write.
-@Tag("integration")
 @Tag("features")
 class InitAndJoinTest {
     private static final Map<String, String> ADDRESSES =

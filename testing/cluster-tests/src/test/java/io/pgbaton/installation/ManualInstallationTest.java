@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the marked command blocks of the manual installation as printed, with the tarball.
-@Tag("long")
+@Tag("installation")
 class ManualInstallationTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?s)<!-- run on: ([\\w ]+) -->\n```\n(.*?)```");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the commands of docs/installation/packages.md as printed, then cuts the primary's power.
-@Tag("long")
+@Tag("installation")
 class PackageInstallationTest {
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ +(.*)$");

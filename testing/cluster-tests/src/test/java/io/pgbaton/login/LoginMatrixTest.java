@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// the same roles for all clusters. A: allowed (the resource need not exist), L: login required, R: refused, H:
 /// hidden, C: allowed only with a certificate.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Tag("failover")
 class LoginMatrixTest {
 
     private static final String SUBSCRIPTION = "{\"to\":{\"topic\":\"ours\"}}";

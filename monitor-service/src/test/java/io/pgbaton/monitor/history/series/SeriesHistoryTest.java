@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("monitor")
 class SeriesHistoryTest {
 
     private static final ClusterId ORDERS = new ClusterId("orders");

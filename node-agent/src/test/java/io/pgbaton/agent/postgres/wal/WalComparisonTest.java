@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Rule R4: two servers that were promoted at the same LSN to the same timeline ID.
-@Tag("integration")
+@Tag("agent")
 class WalComparisonTest {
 
     private static final Timeline SECOND = new Timeline(2);

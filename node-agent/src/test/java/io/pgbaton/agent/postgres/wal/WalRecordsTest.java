@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rule F4a, on WAL that a real server wrote.
-@Tag("integration")
+@Tag("agent")
 class WalRecordsTest {
     private static final Timeline FIRST = new Timeline(1);
     private static final Timeline SECOND = new Timeline(2);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("integration")
+@Tag("tools")
 class SandboxCaTest {
 
     private static final FleetPlan PLAN = FleetPlan.defaults(21_000, 1);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests authentication and ACLs on a broker that is configured as in a secured fleet.
-@Tag("integration")
+@Tag("tools")
 class SecuredBrokerTest {
 
     @TempDir

@@ -31,7 +31,7 @@ class ServerClientTest {
 
     /// Each of the two delays is shorter than the response timeout of 6 s, but their sum is not.
     @Test
-    @Tag("integration")
+    @Tag("tools")
     void completesASlowLoginWhileTheServerResponds() throws SQLException {
         try (PostgresServer server = PostgresServer.running("pre_auth_delay = 3", "post_auth_delay = 3");
                 Connection connection = new ServerClient(login, Duration.ofSeconds(5))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the network harness: partitions work in the requested directions, and cleanup leaves nothing behind.
-@Tag("integration")
+@Tag("tools")
 class NetworkTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -15,7 +15,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("integration")
+@Tag("tools")
 class KafkaBrokerTest {
 
     private static final ConfigResource VIEWS = new ConfigResource(ConfigResource.Type.TOPIC, Topic.VIEWS.topicName());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealPostgres
-@Tag("integration")
+@Tag("tools")
 class PostgresServerTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

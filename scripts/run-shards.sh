@@ -1,0 +1,151 @@
+# shellcheck shell=bash
+# Builds the project once and runs shards on that build, for ./verify. Source it after shards.sh and
+# postgres-versions.sh. The caller sets `shards`, `options` (for Maven) and `postgres` (a major version or nothing).
+
+declare -a shards options maven
+declare postgres repository results
+
+# The release from which the upgrade scenarios start.
+readonly previous_release=da4a7636
+readonly previous_tree=$repository/target/release-$previous_release
+
+is_selected() {
+    [[ " ${shards[*]} " = *" $1 "* ]]
+}
+
+find_test_programs() {
+    if [ -n "$postgres" ]; then
+        use_major "$postgres"
+        want_tools_for_major "$postgres"
+    else
+        find_postgres
+        want_majors 13 16 17 18
+        ! is_selected versions || want_majors 14 15
+        find_repmgr
+        find_backup_tools
+    fi
+    find_chromium
+    find_pgbouncer
+    want_network_tools
+    want_promtool
+    find_alertmanager
+    find_tinyproxy
+    want_gnupg
+    ! is_selected notifier || find_python_kafka
+    if is_selected containers; then
+        say "The container tests need Docker. If it is not running, it is installed and started for these tests."
+        want_container_engine
+    fi
+}
+
+# The optimizing compiler would take more CPU time than it saves.
+run_maven() {
+    local jvm='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -XX:+UseTransparentHugePages'
+    MAVEN_OPTS="$jvm -Xms1g ${MAVEN_OPTS:-}" "${maven[@]}" -B -ntp "$@"
+}
+
+# Builds every module, with the additional artifacts that the selected shards need.
+build() {
+    ! is_selected installation || set -- -Ppackages,tarball "$@"
+    ! is_selected monitor || set -- -Pkeycloak "$@"
+    run_maven -T2 "$@" "${options[@]}"
+}
+
+build_previous_release() (
+    [ ! -e "$previous_tree/built" ] || exit 0
+    say "building release $previous_release for the upgrade scenarios ..."
+    mkdir -p "$previous_tree"
+    git archive "$previous_release" | tar -x -C "$previous_tree" ||
+        refuse "the upgrade scenarios need commit $previous_release: run git fetch --unshallow"
+    cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -pl distribution -am package &&
+        sh distribution/target/pgbaton-*/bin/pgbaton-aot cli agent failover && : >built
+)
+
+# Trains the caches once per build and outside every test's timeout, if the shard uses the distribution.
+train_caches() {
+    local trainer
+    grep -rqF "@Tag(\"$1\")" testing/cluster-tests/src || return 0
+    for trainer in distribution/target/pgbaton-*/bin/pgbaton-aot; do
+        [ ! -x "$trainer" ] || [ -e "${trainer%/bin/*}/lib/failover/failover.aot" ] || "$trainer" cli agent failover
+    done
+}
+
+# Naming the classes keeps Surefire from starting JVMs, and Quarkus from building applications, for other shards.
+run_unit_tests() {
+    test_classes '^@Tag\(' | sed 's,\.,/,g; s,$,.java,' >"$results/unit/excluded"
+    scripts/lint && build -Punit "-Dsurefire.excludesFile=$results/unit/excluded" "$@" verify
+}
+
+run_server_tests() {
+    local name=$1 classes
+    shift
+    classes=$(test_classes "@Tag\\(\"$name\"\\)")
+    [ ${#options[@]} -gt 0 ] || printf '%s\n' "$classes" >"$results/$name/required"
+    sed 's,\.,/,g; s,$,.java,' <<<"$classes" >"$results/$name/included"
+    train_caches "$name" || return
+    if [ "$name" = chaos-upgrade ]; then
+        build_previous_release || return
+        set -- "-Dpgbaton.upgrade.from=$(echo "$previous_tree"/distribution/target/pgbaton-*/)" "$@"
+    fi
+    [ "$name" = features ] || set -- -Dtest.timeout=60m "$@"
+    # jar:jar changes nothing here, but lets each module resolve the others without another build.
+    run_maven --fail-never "-Dtest.tags=$(shard_tags "$name")" \
+        "-Dsurefire.includesFile=$results/$name/included" "$@" "${options[@]}" jar:jar surefire:test
+}
+
+# Prints the report of the named shards. Exits with 1 after a failure, and with 2 after an unexpected skip.
+report() {
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 testing/local-fleet/src/main/java/io/pgbaton/fleet/junit/TestReport.java \
+        .ci/expected-skips "${@/#/$results/}"
+}
+
+# Runs a shard, and collects its reports in its directory. Keeps the servers' logs unless it passes.
+run_shard() {
+    local name=$1 directory=$results/$1 commit status=0 command=(run_server_tests "$1")
+    [ "$name" != unit ] || command=(run_unit_tests)
+    commit=$(clean_commit)
+    rm -rf "$directory"
+    mkdir -p "$directory"
+    : >"$directory/required"
+    "${command[@]}" -Dmaven.test.redirectTestOutputToFile "-Dpgbaton.test.logs=$directory/logs" 2>&1 |
+        tee "$directory/maven.log" || status=1
+    # With --fail-never, Maven continues with the next module and exits with 0.
+    ! grep -aq '^\[ERROR\] Failed to execute goal\|^\[INFO\] BUILD FAILURE' "$directory/maven.log" || status=1
+    find {,libs/,testing/}*/target/surefire-reports -type f -newer "$directory/required" \
+        -exec cp -t "$directory" {} + 2>/dev/null
+    [ "$status" -ne 0 ] || report "$name" >/dev/null || status=$?
+    [ "$status" -eq 1 ] || rm -rf "$directory/logs"
+    if [ "$status" -eq 0 ] && [ ${#options[@]} -eq 0 ] && [ -z "${PG_BINDIR:-}" ] && [ "$commit" = "$(clean_commit)" ]; then
+        printf '%s\n' "$commit" >"$directory/passed"
+    fi
+    return "$status"
+}
+
+duration() {
+    printf '%d min %d s' $(($1 / 60)) $(($1 % 60))
+}
+
+run_shards() {
+    local name started status outcome finished=() failed=() summary=()
+    is_selected unit || build -q -Dquick -DskipTests package || refuse "the build failed: see the first error above"
+    for name in $(shard_names); do
+        is_selected "$name" || continue
+        started=$SECONDS status=0
+        run_shard "$name" || status=$?
+        case $status:${CI:+ci} in
+            0:*) outcome=passed ;;
+            2:) outcome='passed, but with unexpected skips' ;;
+            2:ci) outcome='FAILED: CI allows only the skips in .ci/expected-skips' ;;
+            *) outcome="FAILED: the reports and logs are in ${results#"$repository"/}/$name" ;;
+        esac
+        [[ $outcome = passed* ]] || failed+=("$name")
+        finished+=("$name")
+        summary+=("$(printf '  %-18s %12s  %s' "$name" "$(duration $((SECONDS - started)))" "$outcome")")
+        # The other shards need the build.
+        [ "$name:$status" != unit:1 ] || break
+    done
+    report "${finished[@]}" || true
+    printf '%s\n' '' Shards "${summary[@]}" ''
+    [ ${#failed[@]} -eq 0 ] || refuse "verification failed in: ${failed[*]}"
+    printf 'All checks passed in %s\n' "$(duration "$SECONDS")"
+}
