@@ -17,11 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `scripts/release` with a temporary GnuPG key and a small tarball, and verifies the result as SECURITY.md
 /// describes.
-@Tag("integration")
+@Tag("tools")
 class ReleaseScriptTest {
-
-    private static final String SCRIPT =
-            Path.of("..", "scripts", "release").toAbsolutePath().normalize().toString();
 
     @TempDir
     private Path directory;
@@ -49,6 +46,31 @@ class ReleaseScriptTest {
                 .isZero();
     }
 
+    private Path checkoutWithTwoShards() throws IOException, InterruptedException {
+        Path checkout = directory.resolve("checkout");
+        Files.writeString(
+                Files.createDirectories(checkout.resolve(".ci")).resolve("shards"), "unit default\nagent push\n");
+        assertSucceeds(Path.of(".."), "cp", "-r", "scripts", ".gitignore", checkout.toString());
+        assertSucceeds(checkout, "sh", "-c", "git init && git add .");
+        commit(checkout);
+        return checkout;
+    }
+
+    private void commit(Path checkout) throws IOException, InterruptedException {
+        assertSucceeds(
+                checkout,
+                "sh",
+                "-c",
+                "git -c user.name=test -c user.email=test@example.org commit --no-gpg-sign --allow-empty -m test");
+    }
+
+    private void recordPass(Path checkout, String shard) throws IOException, InterruptedException {
+        Path results = Files.createDirectories(checkout.resolve("target/verify").resolve(shard));
+        Files.writeString(
+                results.resolve("passed"),
+                run(checkout, "git", "rev-parse", "HEAD").output());
+    }
+
     @BeforeEach
     void makeKeyAndTarball() throws IOException, InterruptedException {
         Files.createDirectory(
@@ -69,9 +91,13 @@ class ReleaseScriptTest {
 
     @Test
     void signsReleaseAndDetectsTampering() throws IOException, InterruptedException {
+        Path checkout = checkoutWithTwoShards();
         Path release = directory.resolve("release");
         String[] releaseCommand = {
-            SCRIPT, "release@example.org", directory.resolve("built.tar.gz").toString(), release.toString()
+            checkout.resolve("scripts/release").toString(),
+            "release@example.org",
+            directory.resolve("built.tar.gz").toString(),
+            release.toString()
         };
         Files.writeString(directory.resolve("page"), "no key\n");
         assertThat(run(directory, releaseCommand).output())
@@ -83,6 +109,17 @@ class ReleaseScriptTest {
                 .output()
                 .replaceFirst("(?s).*?\nfpr:+([0-9A-F]{40}):.*", "$1");
         Files.writeString(directory.resolve("page"), key.replaceAll("(.{4})", "$1 "));
+        recordPass(checkout, "unit");
+        assertThat(run(directory, releaseCommand).output())
+                .contains("without skips: agent.")
+                .hasLineCount(1);
+        recordPass(checkout, "agent");
+        commit(checkout);
+        assertThat(run(directory, releaseCommand).output()).contains("without skips: unit agent.");
+        assertThat(release).doesNotExist();
+
+        recordPass(checkout, "unit");
+        recordPass(checkout, "agent");
         assertSucceeds(directory, releaseCommand);
 
         try (var files = Files.list(release)) {
