@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.UncheckedIOException;
@@ -16,6 +17,8 @@ public record ManagedSubscriptions(long edition, List<ObjectNode> subscriptions)
     public static final ManagedSubscriptions NONE = new ManagedSubscriptions(0, List.of());
 
     static final String NAME = "name";
+
+    private static final ObjectMapper JSON = JsonCodec.mapper();
 
     /// Prefix of the field paths in error messages.
     private static final String PATH_PREFIX = "shared.";
@@ -78,7 +81,7 @@ public record ManagedSubscriptions(long edition, List<ObjectNode> subscriptions)
     /// Serializes the subscriptions for the table and the local copy, preserving line breaks in templates.
     String toJson() {
         try {
-            return JsonCodec.mapper().writeValueAsString(this);
+            return JSON.writeValueAsString(this);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException("Failed to serialize the subscriptions", e);
         }
@@ -87,7 +90,7 @@ public record ManagedSubscriptions(long edition, List<ObjectNode> subscriptions)
     /// Returns empty if the JSON is invalid.
     static Optional<ManagedSubscriptions> fromJson(String json) {
         try {
-            return Optional.ofNullable(JsonCodec.mapper().readValue(json, ManagedSubscriptions.class));
+            return Optional.ofNullable(JSON.readValue(json, ManagedSubscriptions.class));
         } catch (JsonProcessingException e) {
             return Optional.empty();
         }
