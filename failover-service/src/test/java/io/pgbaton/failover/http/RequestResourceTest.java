@@ -13,6 +13,7 @@ import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.service.ServiceCredentials;
 import io.pgbaton.service.listen.ExposureCheck;
 import io.pgbaton.service.login.CurrentCaller;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @Tag("failover")
 class RequestResourceTest {
 
-    private static final String UNREACHABLE = "127.0.0.1:1";
+    private static final String UNREACHABLE = "127.0.0.1:" + FreePort.next();
     private static final String REGISTER =
             "{\"by\":\"alice\",\"dryRun\":%s,\"wish\":{\"type\":\"register-primary\",\"node\":1}}";
 
@@ -177,12 +178,13 @@ class RequestResourceTest {
 
     @Test
     void warnsAboutPlaintextToRemoteKafka() {
-        FailoverService remote =
-                new FailoverService(new Config("192.0.2.1:9092"), ServiceCredentials.none(), new SimpleMeterRegistry());
+        // reaches the test's broker, but is not a loopback address
+        String address = "0.0.0.0:" + broker.port();
+        FailoverService remote = serviceAt(address);
         assertThat(remote.warnings())
                 .singleElement()
                 .asString()
-                .startsWith("The connection to Kafka at 192.0.2.1:9092 is not encrypted")
+                .startsWith("The connection to Kafka at " + address + " is not encrypted")
                 .contains("pgbaton.kafka.security.protocol");
         remote.thread().close();
     }
