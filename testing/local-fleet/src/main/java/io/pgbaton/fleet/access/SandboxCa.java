@@ -75,6 +75,22 @@ public final class SandboxCa {
             linkCredentials(folder.node(node), create(identity, node.host(), folder.credentials(node)));
         }
         create(new Identity.Person(FLEET, ADMINISTRATOR, "admin", "*"), "localhost", folder.operatorCredentials());
+        writeToken();
+    }
+
+    /// Replaces the administrator's token, which is invalid once the CA that signed it is retired.
+    public static void renewToken(FleetDirectory folder) {
+        try {
+            new SandboxCa(
+                            folder,
+                            CertificateAuthority.open(new CaDirectory(folder.caDirectory()), InstantSource.system()))
+                    .writeToken();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot write " + folder.token(), e);
+        }
+    }
+
+    private void writeToken() throws IOException {
         PrivateFile.write(
                 folder.token(),
                 new TokenIssuer(authority)

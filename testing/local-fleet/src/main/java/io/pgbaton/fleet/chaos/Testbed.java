@@ -386,7 +386,8 @@ public final class Testbed {
         }
         for (Testbed cluster : clusters) {
             cluster.awaitHealthy();
-            failover.rearm(cluster.cluster());
+            // a scenario may have replaced the token
+            new FailoverApi(fleet().login()).rearm(cluster.cluster());
         }
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.fleet.chaos.security;
 
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.CliProcess;
+import io.pgbaton.fleet.access.SandboxCa;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
@@ -86,6 +87,8 @@ public final class RotationScenarios {
         testbed.fleet().awaitBrokers();
         testbed.await("the failover service to become ready", testbed.failover()::isReady);
         runSecurityCommand(testbed, "rotate", "authority", "finish", "--now");
+        SandboxCa.renewToken(testbed.fleet().folder());
+        testbed.fleet().own(testbed.fleet().folder().security());
         testbed.hold(Duration.ofSeconds(20), Duration.ofSeconds(6));
     }
 
