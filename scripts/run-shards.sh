@@ -13,6 +13,11 @@ is_selected() {
     [[ " ${shards[*]} " = *" $1 "* ]]
 }
 
+# Installs the packages from $2 on unless the program $1 exists. Without it, the report lists the skipped tests.
+want_package() {
+    command -v "$1" >/dev/null || ! can_install || install_packages "${@:2}" || true
+}
+
 find_test_programs() {
     if [ -n "$postgres" ]; then
         use_major "$postgres"
@@ -30,7 +35,9 @@ find_test_programs() {
     want_promtool
     find_alertmanager
     find_tinyproxy
+    want_package locale-gen locales
     want_gnupg
+    want_package cc gcc libc6-dev
     ! is_selected notifier || find_python_kafka
     if is_selected containers; then
         say "The container tests need Docker. If it is not running, it is installed and started for these tests."
@@ -54,8 +61,9 @@ build() {
 build_previous_release() (
     [ ! -e "$previous_tree/built" ] || exit 0
     say "building release $previous_release for the upgrade scenarios ..."
-    mkdir -p "$previous_tree"
-    git archive "$previous_release" | tar -x -C "$previous_tree" ||
+    rm -rf "$previous_tree"
+    # A clone, because the build puts its commit into the version.
+    { git clone -q --shared --no-checkout . "$previous_tree" && git -C "$previous_tree" checkout -q "$previous_release"; } ||
         refuse "the upgrade scenarios need commit $previous_release: run git fetch --unshallow"
     cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -pl distribution -am package &&
         sh distribution/target/pgbaton-*/bin/pgbaton-aot cli agent failover && : >built
@@ -73,6 +81,7 @@ train_caches() {
 # Naming the classes keeps Surefire from starting JVMs, and Quarkus from building applications, for other shards.
 run_unit_tests() {
     test_classes '^@Tag\(' | sed 's,\.,/,g; s,$,.java,' >"$results/unit/excluded"
+    want_package groff groff-base
     scripts/lint && build -Punit "-Dsurefire.excludesFile=$results/unit/excluded" "$@" verify
 }
 
@@ -144,8 +153,10 @@ run_shards() {
         # The other shards need the build.
         [ "$name:$status" != unit:1 ] || break
     done
-    report "${finished[@]}" || true
+    report "${finished[@]}" | tee "$results/report.txt" || true
     printf '%s\n' '' Shards "${summary[@]}" ''
     [ ${#failed[@]} -eq 0 ] || refuse "verification failed in: ${failed[*]}"
+    ! grep -q '^0 tests' "$results/report.txt" || [[ ${options[*]} =~ -D(skipTests|maven.test.skip) ]] ||
+        refuse "no test ran: check that the options select a test of these shards"
     printf 'All checks passed in %s\n' "$(duration "$SECONDS")"
 }

@@ -3,7 +3,7 @@ package io.pgbaton.fleet.chaos;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.plan.FleetPlan;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
-import io.pgbaton.fleet.process.OsUser;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +37,9 @@ public record FleetSpec(
     }
 
     public FleetSpec upgradingFrom(Path directory) {
-        OsUser user = OsUser.forServers();
-        if (!user.canAccess(directory.resolve("bin").resolve("pgbaton-agent"))) {
-            throw new FleetException("Cannot upgrade from " + directory + ": user " + user.name()
-                    + " cannot run bin/pgbaton-agent there. Specify an unpacked distribution that this user can read.");
+        if (!Files.isExecutable(directory.resolve("bin/pgbaton-agent"))) {
+            throw new FleetException("Cannot upgrade from " + directory
+                    + ": it has no bin/pgbaton-agent. Specify an unpacked distribution.");
         }
         return new FleetSpec(secured, agentLines, failoverLines, postgresLines, postgres, Optional.of(directory));
     }
