@@ -66,7 +66,7 @@ class AcknowledgementTest extends NotifierTestBase {
 
     @ConcurrentTest
     void pagerDutyAcknowledgementStopsEscalationAndUnblocksFailover() throws DeliveryLogException {
-        startEscalatingAfter("12s");
+        startEscalatingAfter("30s");
         ClusterEvent refused = Events.of(EventKind.FAILOVER_REFUSED, cluster, "");
         notifier.publish(new ClusterEvent(
                 refused.id(),

@@ -144,7 +144,8 @@ class NotifierTest extends NotifierTestBase {
 
         awaitPosts(3);
         awaitLogged(4, "state = 'delivered'");
-        assertThat(query("SELECT max(at) - min(at) >= interval '3 seconds' FROM notifier.attempts"))
+        assertThat(query("SELECT max(at) - min(at) >= interval '3 seconds' FROM notifier.attempts"
+                        + " GROUP BY delivery_id HAVING count(*) > 1"))
                 .as("the recorded attempts are three seconds apart")
                 .isEqualTo("t");
         assertThat(hook.ids().get(0))

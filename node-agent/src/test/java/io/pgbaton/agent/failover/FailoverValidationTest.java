@@ -82,10 +82,10 @@ class FailoverValidationTest {
     void killsCommandAndChildrenOnTimeout() throws IOException {
         Path pid = directory.resolve("pid");
         FailoverValidation.Verdict verdict =
-                validation("sleep 600 & echo $! > " + pid + "; wait", "300ms").validate(election);
+                validation("sleep 600 & echo $! > " + pid + "; wait", "3s").validate(election);
         assertThat(verdict)
                 .isEqualTo(
-                        new FailoverValidation.Verdict.Refused("failover_validation_command timed out after 300 ms"));
+                        new FailoverValidation.Verdict.Refused("failover_validation_command timed out after 3000 ms"));
         long child = Long.parseLong(Files.readString(pid).strip());
         Awaitility.await("the child process to exit")
                 .atMost(Duration.ofSeconds(10))

@@ -182,9 +182,11 @@ class CloneTest {
 
     private static void awaitDelayedRow(TestNode primary, TestNode node) {
         await("the delay")
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> node.server.query("SHOW recovery_min_apply_delay").equals("1h"));
         primary.server.execute("INSERT INTO t VALUES (2)");
         await("the row received")
+                .atMost(Duration.ofMinutes(1))
                 .until(() -> node.server
                         .query("SELECT pg_last_wal_receive_lsn() > pg_last_wal_replay_lsn()")
                         .equals("t"));

@@ -78,6 +78,8 @@ class LeaseTest {
     /// Rule L3.
     private static void assertServerStopsWithinLeaseWithoutKafkaAndPeers(
             KafkaBroker broker, TestNode first, TestNode second) throws IOException {
+        first.server.execute("INSERT INTO t VALUES (2)");
+        List<Long> processes = first.server.processes().all();
         second.killAgent();
         broker.kill();
         ProcUptime clock = new ProcUptime();
@@ -101,6 +103,8 @@ class LeaseTest {
 
         assertThat(deadline.get()).isLessThanOrEqualTo(cut + LEASE.toMillis());
         assertThat(lastWrite).hasValueLessThan(deadline.get());
+        await().atMost(TIMEOUT)
+                .until(() -> first.server.processes().all().stream().noneMatch(processes::contains));
         first.awaitLogged("the lease of term 1 expires in ");
         await().atMost(TIMEOUT).until(() -> first.get("/primary").statusCode() == 503);
         await().atMost(TIMEOUT)

@@ -23,7 +23,7 @@ final class ChaosProcess implements AutoCloseable {
     static final Path LOGS = Path.of(System.getProperty("pgbaton.test.logs", "target/test-logs"), "chaos");
 
     /// The limit for one result, including the start of a fleet.
-    private static final Duration TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
 

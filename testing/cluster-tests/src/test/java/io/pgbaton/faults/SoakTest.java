@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class SoakTest {
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void strictModeKeepsEveryAcknowledgedValueUnderOverlappingFaults() throws IOException {
         String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);

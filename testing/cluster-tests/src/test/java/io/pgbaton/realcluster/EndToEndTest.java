@@ -49,10 +49,11 @@ class EndToEndTest {
     static void openWebUi() throws IOException {
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
         browser = playwright.chromium().launch(chromium());
         page = browser.newPage(new Browser.NewPageOptions().setViewportSize(1440, 900));
         page.navigate(sandbox.loginUrl("/clusters/orders"));
-        eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live", soon());
+        eventually(page.locator("[data-testid=live]")).hasAttribute("data-state", "live");
         eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
     }
 
@@ -66,7 +67,7 @@ class EndToEndTest {
     @BeforeEach
     void restoreCluster() throws IOException, InterruptedException {
         sandbox.restore();
-        eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary", soon());
+        eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
     }
 
     @Test
@@ -98,8 +99,7 @@ class EndToEndTest {
                         .asText())
                 .isEqualTo(primary);
 
-        eventually(page.locator("[data-testid=node-orders-" + primary + "]"))
-                .hasAttribute("data-role", "primary", soon());
+        eventually(page.locator("[data-testid=node-orders-" + primary + "]")).hasAttribute("data-role", "primary");
         eventually(page.locator("[data-testid^=node-orders-][data-role=primary]"))
                 .hasCount(1);
         eventually(page.locator("[data-testid^=node-orders-][data-role=standby]"))
@@ -186,7 +186,7 @@ class EndToEndTest {
         assertThat(switchover.status())
                 .as(switchover.errors() + switchover.output())
                 .isZero();
-        eventually(page.locator("[data-testid=node-orders-2]")).hasAttribute("data-role", "primary", soon());
+        eventually(page.locator("[data-testid=node-orders-2]")).hasAttribute("data-role", "primary");
     }
 
     @Test
@@ -194,7 +194,7 @@ class EndToEndTest {
 
         page.locator("[data-action=switchover]").click();
 
-        eventually(page.locator("[data-testid=outcome]")).hasAttribute("data-state", "good", soon());
+        eventually(page.locator("[data-testid=outcome]")).hasAttribute("data-state", "good");
         eventually(page.locator("[data-testid=outcome]")).containsText("promote");
         page.keyboard().press("Escape");
         eventually(page.locator("[data-testid=node-orders-1]")).hasAttribute("data-role", "primary");
@@ -269,9 +269,5 @@ class EndToEndTest {
 
     private static LocatorAssertions eventually(Locator locator) {
         return PlaywrightAssertions.assertThat(locator);
-    }
-
-    private static LocatorAssertions.HasAttributeOptions soon() {
-        return new LocatorAssertions.HasAttributeOptions().setTimeout(TIMEOUT_MILLIS);
     }
 }

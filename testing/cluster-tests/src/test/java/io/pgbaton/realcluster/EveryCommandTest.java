@@ -143,7 +143,7 @@ class EveryCommandTest {
     void csvHasRepmgrColumns() throws IOException, InterruptedException {
         assertThat(succeeds("cluster show --csv").output()).isEqualTo("1,0,0\n2,0,1\n3,0,1\n");
         assertThat(succeeds("cluster matrix --csv").output()).hasLineCount(9).startsWith("1,1,0\n1,2,0\n");
-        assertThat(succeeds("cluster event --csv --limit 1").output())
+        assertThat(succeeds("cluster event --csv --limit 1 --node-id 1").output())
                 .matches("\\d,n?\\d?,[a-z_]+,[tf],\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\n");
     }
 
@@ -364,11 +364,11 @@ class EveryCommandTest {
     void cleanupDeletesSamplesAndEmitsEvent() throws IOException, InterruptedException {
         assertThat(succeeds("cluster cleanup --keep-history 30").output())
                 .isEqualTo("done: 0 samples of orders deleted\n");
-        assertThat(succeeds("cluster cleanup --node-id 3 --json")
+        Sandbox.eventually(() -> assertThat(succeeds("cluster cleanup --node-id 3 --json")
                         .json()
                         .get("samples")
                         .asLong())
-                .isPositive();
+                .isPositive());
 
         assertThat(succeeds("cluster event --event cluster_cleanup").output()).contains("samples of node 3");
         assertThat(pgbaton("cluster cleanup --keep-history -1").status()).isEqualTo(1);
@@ -377,6 +377,8 @@ class EveryCommandTest {
     /// The cluster is paused, so that no automatic failover starts.
     @Test
     void promotesManuallyAndRejoinsLostPrimary() throws IOException, InterruptedException {
+        String promotions = "cluster event --event standby_promote --node-id 3 --csv";
+        int before = (int) succeeds(promotions).output().lines().count();
         succeeds("service pause --reason by-hand");
         sandbox.run("kill", "orders/n1", "--what", "host");
         await().atMost(TIMEOUT)
@@ -392,7 +394,7 @@ class EveryCommandTest {
         assertThat(unavailable.errors()).contains("no recent heartbeat from the agent of n1");
         succeeds("daemon start --wait 60 -f " + sandbox.agentConf(1));
         awaitHealthy();
-        assertThat(succeeds("cluster event --event standby_promote").output()).contains("n3");
+        assertThat(succeeds(promotions).output().lines()).hasSizeGreaterThan(before);
     }
 
     /// The standbys exceed the lag limit, so none is promoted until an operator accepts the loss.

@@ -215,6 +215,7 @@ class FleetOperationsTest {
                         .errors())
                 .contains("unrecognized");
         sandbox.succeeds("cluster config set orders auto_explain.log_min_duration=3s auto_explain.log_format=JSON");
+        sandbox.query(fleet.servers().requirePrimary(cluster), "SELECT pg_drop_replication_slot('feed')");
     }
 
     private static void stoppingPrimaryRunsHookForFence() {

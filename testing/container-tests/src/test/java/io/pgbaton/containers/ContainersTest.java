@@ -11,7 +11,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,13 +61,14 @@ class ContainersTest {
 
     @Test
     void replacesKilledPrimaryAndSendsMail() throws IOException {
+        List<String> earlier = mailSubjects();
         fleet.runFromReadme("docker compose kill orders-1");
 
         String primary = awaitNewPrimary("orders-1");
+        Predicate<String> namesPrimary = subject -> subject.contains(primary);
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(ContainerFleet.run("docker exec " + fleet.container("failover")
-                                + " curl -s http://mail:8025/api/v1/messages"))
-                        .contains("[orders] ", primary));
+                .until(() -> mailSubjects().stream().filter(namesPrimary).count()
+                        > earlier.stream().filter(namesPrimary).count());
         fleet.runFromReadme("docker compose start orders-1");
         awaitFollows("orders-1", primary);
     }
@@ -102,6 +106,13 @@ class ContainersTest {
                 Socket socket = network.host("left").namespace().call(() -> new Socket(right, server.getLocalPort()))) {
             assertThat(socket.isConnected()).isTrue();
         }
+    }
+
+    /// Returns the mailbox's listing, split at the start of each subject about `orders`.
+    private static List<String> mailSubjects() {
+        String listing = ContainerFleet.run(
+                "docker exec " + fleet.container("failover") + " curl -s http://mail:8025/api/v1/messages");
+        return Stream.of(listing.split("\\[orders] ", -1)).skip(1).toList();
     }
 
     /// Waits until exactly one server accepts writes and it is not `old`, and returns it.

@@ -147,7 +147,7 @@ public final class SimulatedService {
         journal = new SimulatedJournal(link, taken.epoch(), () -> fenced(number));
         loop = new DecisionLoop(
                 rules,
-                new DecisionLoop.Ports(reading, journal, new Sender(number), new NoMeters()),
+                new DecisionLoop.Ports(reading, journal, new Sender(number), Meters.NONE),
                 new DecisionLoop.ReadModels(new RequestLedger(), new ExplanationStore()));
         loop.remember(recalled);
         recalled = List.of();
@@ -280,13 +280,5 @@ public final class SimulatedService {
             link.program()
                     .then(() -> link.deliver(() -> link.kafka().heartbeats().append(marker), REQUEST_TIMEOUT, _ -> {}));
         }
-    }
-
-    private static final class NoMeters implements Meters {
-        @Override
-        public void decided(Duration latency) {}
-
-        @Override
-        public void dropped() {}
     }
 }
