@@ -110,6 +110,7 @@ class StormDrillTest {
                     .as("the first alert does not wait for the group")
                     .contains("-storm-")
                     .doesNotContain("MANY INCIDENTS");
+            assertThat(people.received().get(1).body()).contains("-storm-").doesNotContain("MANY INCIDENTS");
             assertThat(mailbox.messages()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
             assertThat(people.received()).hasSizeLessThanOrEqualTo(MAX_PAGES + 1);
             assertThat(program.received()).hasSize(2 * CLUSTERS);

@@ -13,8 +13,13 @@ import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.TestPublisher;
 import io.pgbaton.monitor.live.LiveFleet;
 import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -39,9 +44,19 @@ class SignedChannelsTest {
     @SuppressWarnings("NullAway.Init")
     ReaderStatus status;
 
+    @TestHTTPResource("/q/health/ready")
+    @SuppressWarnings("NullAway.Init")
+    URI ready;
+
     @Test
     void dropsUnsignedRecords() throws Exception {
         String servers = DedicatedKafkaAndHistory.broker().bootstrapServers();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(ready).timeout(TIMEOUT).build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(503);
+        }
         assertThat(status.isReady()).isFalse();
         KafkaTopics.createAll(servers, 1);
         await().atMost(TIMEOUT).until(status::isReady);

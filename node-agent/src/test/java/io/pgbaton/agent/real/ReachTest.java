@@ -94,7 +94,9 @@ class ReachTest {
                 return !target(seen, 2).isWhole() && target(seen, 1).isWhole();
             });
             Reach reach = reach(first, "/api/v1/reach");
-            assertThat(Objects.requireNonNull(target(reach, 2).server()).why()).isNotBlank();
+            assertThat(Objects.requireNonNull(target(reach, 2).server()).why())
+                    .as("the timeout of the driver or of the agent, whichever expires first")
+                    .containsPattern("(?i)connection attempt|no response within 3 s");
             assertThat(target(reach, 2).agent()).isEqualTo(Reach.Way.OPEN);
         } finally {
             second.server.resume();
