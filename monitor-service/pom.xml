@@ -245,7 +245,7 @@
   </build>
 
   <profiles>
-    <!-- A real OIDC provider (170 MB) for the long tests. -->
+    <!-- A real OIDC provider (170 MB) for the monitor shard. -->
     <profile>
       <id>keycloak</id>
       <build>

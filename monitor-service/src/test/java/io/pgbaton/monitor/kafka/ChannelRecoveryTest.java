@@ -57,7 +57,7 @@ class ChannelRecoveryTest {
 
     private static final AtomicInteger TESTS = new AtomicInteger();
 
-    /// Each test counts the rows of its own clusters.
+    /// A unique prefix for cluster names, which keeps the row counts of the tests separate.
     private final String prefix = "test" + TESTS.incrementAndGet() + "-";
 
     private long roundsSent;

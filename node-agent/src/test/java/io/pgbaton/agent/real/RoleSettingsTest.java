@@ -33,7 +33,7 @@ class RoleSettingsTest {
             "row_security = off",
             "jit_above_cost = 0",
             "default_tablespace = nowhere",
-            "role = nobody");
+            "role = unprivileged");
 
     @Test
     void roleSettingsNeitherEndSessionsNorChangeResults(TestCluster cluster) throws Exception {
@@ -43,7 +43,7 @@ class RoleSettingsTest {
         Operator.createRole(first);
         Operator.execute(
                 first,
-                "CREATE ROLE nobody",
+                "CREATE ROLE unprivileged",
                 "CREATE SCHEMA liar",
                 "GRANT USAGE ON SCHEMA liar TO public",
                 "CREATE FUNCTION liar.pg_is_in_recovery() RETURNS boolean LANGUAGE sql"

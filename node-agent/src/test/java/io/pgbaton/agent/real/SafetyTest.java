@@ -26,7 +26,7 @@ class SafetyTest {
     void primaryWritesWhileAgentIsKilledOrStoppedAndIsFencedWhenReplaced(TestCluster cluster) throws IOException {
         TestNode first = cluster.primary(1, "lease = 20s");
         cluster.standby(2, "lease = 20s");
-        first.server.execute("CREATE TABLE heard (n int)");
+        first.server.execute("CREATE TABLE written (n int)");
         assertThat(Files.exists(first.server.dataDirectory().resolve("standby.signal")))
                 .isTrue();
         // Rule F3: a standby that is in contact with the primary makes no promise.
