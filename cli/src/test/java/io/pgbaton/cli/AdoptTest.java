@@ -145,7 +145,7 @@ class AdoptTest {
 
     @Test
     void undoRemovesOnlyFilesThatAdoptCreated() throws IOException {
-        prepare("--http-listen", "127.0.0.1:1");
+        prepare("--http-listen", ClosedPort.FIRST.address());
 
         assertThat(adopt("--undo", "--dry-run").out()).contains("would be removed");
         assertThat(conf).exists();
@@ -159,7 +159,7 @@ class AdoptTest {
 
     @Test
     void undoRemovesStandbySignalFromPrimary() throws IOException {
-        prepare("--http-listen", "127.0.0.1:1");
+        prepare("--http-listen", ClosedPort.FIRST.address());
         Path signal = Files.createFile(directory.resolve("standby.signal"));
 
         assertThat(adopt("--undo").code()).isEqualTo(ExitCode.SUCCESS);

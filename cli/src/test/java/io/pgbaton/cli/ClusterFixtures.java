@@ -89,7 +89,7 @@ final class ClusterFixtures {
     }
 
     static NodeProfile profile(String cluster, int id) {
-        return profile(cluster, id, "http://127.0.0.1:1");
+        return profile(cluster, id, ClosedPort.FIRST.url());
     }
 
     static NodeProfile profile(String cluster, int id, String url) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests `cluster matrix` and `cluster crosscheck` against stub agents over HTTP.
 class ClusterMatrixTest {
 
-    private static final String UNREACHABLE = "http://127.0.0.1:1";
+    private static final String UNREACHABLE = ClosedPort.FIRST.url();
     private static final String REACH = "/api/v1/reach";
 
     @AutoClose
@@ -107,9 +107,9 @@ class ClusterMatrixTest {
                 WARNING: following issues were detected
                   - orders-1 cannot reach the server of orders-2: Connection to 10.0.0.2:5432 refused.
                   - orders-1 cannot reach the agent of orders-3: http://10.0.0.3:8008: timed out
-                  - no connectivity results from orders-3: no response from the agent service at http://127.0.0.1:1 \
+                  - no connectivity results from orders-3: no response from the agent service at %s \
                 (connection refused): start it, or specify its address with advertised_url
-                """);
+                """.formatted(UNREACHABLE));
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);
         assertThat(run("matrix", "--terse").out()).doesNotContain("WARNING");
     }

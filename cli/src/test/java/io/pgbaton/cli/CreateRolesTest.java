@@ -85,7 +85,7 @@ class CreateRolesTest {
                 "conninfo='user=pgbaton dbname=postgres'",
                 "--create-roles",
                 "--superuser-conninfo",
-                "host=127.0.0.1 port=1 user=postgres");
+                "host=127.0.0.1 port=" + ClosedPort.FIRST.number() + " user=postgres");
 
         assertThat(run.err())
                 .startsWith("pgbaton: failed to create the roles: ")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `daemon start` and `daemon stop` with stub commands. The cluster tests start a real agent.
 class DaemonTest {
 
-    private static final String UNUSED_ADDRESS = "127.0.0.1:1";
+    private static final String UNUSED_ADDRESS = ClosedPort.FIRST.address();
 
     @AutoClose
     private final StubService agent = new StubService();

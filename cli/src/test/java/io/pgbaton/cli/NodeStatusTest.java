@@ -71,8 +71,8 @@ class NodeStatusTest {
 
         assertThat(run.out())
                 .contains("\tLast written LSN: 0/5000060\n")
-                .contains(
-                        "\tAgent: 0.1.0 at http://127.0.0.1:1, last heartbeat 212 ms ago, not reachable from this host (use --verbose for the reason)\n");
+                .contains("\tAgent: 0.1.0 at " + ClosedPort.FIRST.url()
+                        + ", last heartbeat 212 ms ago, not reachable from this host (use --verbose for the reason)\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
     }
 

@@ -46,7 +46,7 @@ class OptionRangesTest {
             })
     void rejectsInvalidOptions(String command, String message) {
         Run run = Run.in(
-                Map.of("PGBATON_MONITOR_URL", FLEET.url(), "PGBATON_FAILOVER_URL", "http://127.0.0.1:1"),
+                Map.of("PGBATON_MONITOR_URL", FLEET.url(), "PGBATON_FAILOVER_URL", ClosedPort.FIRST.url()),
                 Path.of("/nonexistent"),
                 Terminal.plain(),
                 ("--cluster orders " + command).split(" ", -1));

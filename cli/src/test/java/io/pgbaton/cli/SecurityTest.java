@@ -264,8 +264,8 @@ class SecurityTest {
             assertThat(node.adopt("--dry-run", "--join", token).out()).contains("credentials='" + credentials + "'");
             assertThat(credentials).doesNotExist();
 
-            Run run =
-                    node.adopt(Run.words("--cluster orders --bus kafka:9093 --http-listen 127.0.0.1:1 --join", token));
+            Run run = node.adopt(Run.words(
+                    "--cluster orders --bus kafka:9093 --join", token, "--http-listen", ClosedPort.FIRST.address()));
 
             assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.SUCCESS);
             assertThat(run.out())
@@ -287,7 +287,7 @@ class SecurityTest {
         Path credentials = temporary.resolve("credentials");
         run("security issue node/orders/1 --hosts db1 --output", credentials.toString());
 
-        Run run = node.adopt("--cluster", "orders", "--bus", "kafka:9093", "--http-listen", "127.0.0.1:1");
+        Run run = node.adopt("--cluster", "orders", "--bus", "kafka:9093", "--http-listen", ClosedPort.FIRST.address());
 
         assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.SUCCESS);
         assertThat(Files.readString(node.agentConf())).contains("credentials='" + credentials + "'\n");

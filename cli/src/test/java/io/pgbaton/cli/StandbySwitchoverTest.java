@@ -197,7 +197,8 @@ class StandbySwitchoverTest {
     @Test
     void triesSecondAddressIfFirstIsUnreachable() {
         failover.returning(VIEW, ClusterFixtures.view(1, 7)).returning(REQUESTS, status(State.REFUSED, "no"));
-        Map<String, String> environment = Map.of("PGBATON_FAILOVER_URL", "http://127.0.0.1:1, " + failover.url() + "/");
+        Map<String, String> environment =
+                Map.of("PGBATON_FAILOVER_URL", ClosedPort.FIRST.url() + ", " + failover.url() + "/");
 
         Run run = Run.in(
                 environment, Path.of("/nonexistent"), Terminal.plain(), "standby", "switchover", "--cluster", "orders");

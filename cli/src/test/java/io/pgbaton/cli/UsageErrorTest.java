@@ -86,12 +86,14 @@ class UsageErrorTest {
 
     @Test
     void unreachableServiceExitsWith6AndListsAddresses() {
-        Run run = Run.line("cluster show --monitor-url http://127.0.0.1:1,http://127.0.0.1:2");
+        String first = ClosedPort.FIRST.url();
+        String second = ClosedPort.SECOND.url();
+
+        Run run = Run.line("cluster show --monitor-url " + first + "," + second);
 
         assertThat(run.err())
-                .isEqualTo(
-                        "pgbaton: no response from the monitor service at http://127.0.0.1:1 (connection refused), "
-                                + "http://127.0.0.1:2 (connection refused): start it, or specify its address with --monitor-url\n");
+                .isEqualTo("pgbaton: no response from the monitor service at " + first + " (connection refused), "
+                        + second + " (connection refused): start it, or specify its address with --monitor-url\n");
         assertThat(run.code()).isEqualTo(ExitCode.CONNECTION);
     }
 

@@ -8,6 +8,7 @@ import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.notifier.config.SubmittedSubscriptions;
 import io.pgbaton.notifier.config.SubscriptionStore;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
@@ -93,8 +94,8 @@ class ManagedSubscriptionsTest {
                         .until(() -> postgres.query("SELECT max(edition) FROM notifier.subscriptions")
                                 .equals("1"));
             }
-            try (RunningNotifier alone = notifier(broker, "jdbc:postgresql://127.0.0.1:1/none?user=x", "two")
-                    .start()) {
+            String unreachable = "jdbc:postgresql://" + FreePort.closedAddress() + "/none?user=x";
+            try (RunningNotifier alone = notifier(broker, unreachable, "two").start()) {
                 assertThat(names(alone)).containsExactly("two", "team");
             }
         }

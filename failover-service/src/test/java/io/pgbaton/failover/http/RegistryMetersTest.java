@@ -14,6 +14,7 @@ import io.pgbaton.failover.kafka.KafkaSettings;
 import io.pgbaton.failover.script.World;
 import io.pgbaton.fleet.access.MetricsReference;
 import io.pgbaton.fleet.access.Promtool;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,7 +64,7 @@ class RegistryMetersTest {
     @Test
     void registersAllDocumentedMetricsAtStartup() {
         meters.watch(new FailoverThread(
-                new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 2),
+                new KafkaSettings(KafkaEndpoint.plain(FreePort.closedAddress()), 2),
                 World.RULES,
                 meters,
                 new FailoverThread.Origin(InstantSource.system(), "nobody")));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 @Tag("failover")
 class RequestResourceTest {
 
-    private static final String UNREACHABLE = "127.0.0.1:" + FreePort.next();
+    private static final String UNREACHABLE = FreePort.closedAddress();
     private static final String REGISTER =
             "{\"by\":\"alice\",\"dryRun\":%s,\"wish\":{\"type\":\"register-primary\",\"node\":1}}";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.failover.kafka.KafkaSettings;
 import io.pgbaton.failover.kafka.LogReader;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ class OwnerGroupTest {
     private static final Duration SESSION = Duration.ofSeconds(6);
     private static final Duration LEASE = Duration.ofSeconds(3);
 
-    private final KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 2);
+    private final KafkaSettings settings = new KafkaSettings(KafkaEndpoint.plain(FreePort.closedAddress()), 2);
 
     /// The group is never polled, so it opens no connection.
     @Test

@@ -3,14 +3,15 @@ package io.pgbaton.failover.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.kafka.KafkaEndpoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatOffsetsTest {
 
-    private final HeartbeatOffsets offsets =
-            new HeartbeatOffsets(new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 1), Duration.ofSeconds(3));
+    private final HeartbeatOffsets offsets = new HeartbeatOffsets(
+            new KafkaSettings(KafkaEndpoint.plain(FreePort.closedAddress()), 1), Duration.ofSeconds(3));
 
     private static MonotonicTime at(long millis) {
         return new MonotonicTime(millis * 1_000_000);

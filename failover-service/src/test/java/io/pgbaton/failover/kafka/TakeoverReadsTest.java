@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.SigningInterceptor;
 import io.pgbaton.kafka.VerifyingInterceptor;
@@ -39,7 +40,8 @@ class TakeoverReadsTest {
 
     @BeforeEach
     void issueCredentials(@TempDir Path directory) {
-        SignedFleet fleet = new SignedFleet(new KafkaSettings(KafkaEndpoint.plain("127.0.0.1:1"), 1), directory);
+        SignedFleet fleet =
+                new SignedFleet(new KafkaSettings(KafkaEndpoint.plain(FreePort.closedAddress()), 1), directory);
         service = fleet.service("s1", "require");
         for (int node = 1; node <= agents.size(); node++) {
             agents.get(node - 1)

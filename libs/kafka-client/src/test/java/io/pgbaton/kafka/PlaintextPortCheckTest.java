@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HexFormat;
@@ -34,8 +35,11 @@ class PlaintextPortCheckTest {
 
     @Test
     void reportsNothingIfNoServerResponds() throws IOException {
-        try (ServerSocket silent = listening()) {
-            KafkaEndpoint kafka = KafkaEndpoint.plain(addressOf(silent) + ",127.0.0.1:1,no port");
+        try (ServerSocket silent = listening();
+                Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            KafkaEndpoint kafka =
+                    KafkaEndpoint.plain(addressOf(silent) + ",127.0.0.1:" + closed.getLocalPort() + ",no port");
 
             assertThat(PlaintextPortCheck.problem(kafka, "kafka.")).isEmpty();
         }

@@ -8,6 +8,7 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -53,8 +54,12 @@ class ServiceCredentialsTest {
     }
 
     @Test
-    void startsIfBrokerIsUnavailable() {
-        assertThat(withKafkaAt("127.0.0.1:1").own()).isEmpty();
+    void startsIfBrokerIsUnavailable() throws IOException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+
+            assertThat(withKafkaAt("127.0.0.1:" + closed.getLocalPort()).own()).isEmpty();
+        }
     }
 
     private static void respondOnce(ServerSocket server) {

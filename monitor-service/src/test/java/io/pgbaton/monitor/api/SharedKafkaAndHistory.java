@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycle
                 "quarkus.datasource.username",
                 "postgres",
                 "pgbaton.failover.url",
-                "http://127.0.0.1:1," + startEchoService(),
+                "http://" + FreePort.closedAddress() + "," + startEchoService(),
                 "quarkus.http.test-port",
                 "0");
     }

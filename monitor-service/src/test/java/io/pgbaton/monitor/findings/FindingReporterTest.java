@@ -15,6 +15,7 @@ import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.fixture.Node;
@@ -65,7 +66,7 @@ class FindingReporterTest {
         try (CommittedReader events =
                         CommittedReader.fromNow(Map.of("bootstrap.servers", broker.bootstrapServers()), Topic.EVENTS);
                 EventWriter writer = new EventWriter(KafkaEndpoint.plain(broker.bootstrapServers()));
-                EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
+                EventWriter unreachable = new EventWriter(KafkaEndpoint.plain(FreePort.closedAddress()))) {
             FindingReporter first = new FindingReporter(HistorySchema.open(server), unreachable);
             FindingReporter second = new FindingReporter(HistorySchema.open(server), writer);
             for (int at : List.of(0, 20, 40)) {
@@ -110,7 +111,7 @@ class FindingReporterTest {
 
     @Test
     void adviceIsListedButEmitsNoEvent(PostgresServer server) throws Exception {
-        try (EventWriter unused = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
+        try (EventWriter unused = new EventWriter(KafkaEndpoint.plain(FreePort.closedAddress()))) {
             FindingReporter reporter = new FindingReporter(HistorySchema.open(server), unused);
             reporter.evaluate(() -> lagging(0, 0));
 
@@ -144,7 +145,7 @@ class FindingReporterTest {
 
     @Test
     void opensDueFindingAfterDatabaseRecovers(PostgresServer server) throws Exception {
-        try (EventWriter unreachable = new EventWriter(KafkaEndpoint.plain("127.0.0.1:1"))) {
+        try (EventWriter unreachable = new EventWriter(KafkaEndpoint.plain(FreePort.closedAddress()))) {
             FindingReporter reporter = new FindingReporter(HistorySchema.open(server), unreachable);
             List<ClusterSnapshot> other = lagging(0, 40 * MB);
             reporter.evaluate(() -> other);

@@ -3,6 +3,7 @@ package io.pgbaton.agent.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,8 @@ class RewindSourceTest {
                         "#!/bin/sh",
                         "[ -e '" + called + "' ] && exec '" + real + "/pg_rewind' \"$@\"",
                         ": > '" + called + "'",
-                        "exec '" + real + "/pg_rewind' -D \"$2\" --source-server 'host=127.0.0.1 port=1'"));
+                        "exec '" + real + "/pg_rewind' -D \"$2\" --source-server 'host=127.0.0.1 port="
+                                + FreePort.next() + "'"));
         Files.setPosixFilePermissions(rewind, PosixFilePermissions.fromString("rwxr-xr-x"));
         OsUser.forServers().own(all);
         return all;

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.process.FreePort;
 import java.net.http.HttpResponse;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -87,8 +88,8 @@ class TailRescueTest {
         cluster.crashPostmaster(primary);
         cluster.freeze(candidate);
         Term next = lost.next();
-        // nothing listens on port 1
-        cluster.choose(candidate.id.value(), new Decision.Tail(primary.id, "http://127.0.0.1:1", 2_000, true));
+        String unreachable = "http://" + FreePort.closedAddress();
+        cluster.choose(candidate.id.value(), new Decision.Tail(primary.id, unreachable, 2_000, true));
 
         cluster.await(candidate.id.value(), beat -> beat.releases(next));
         assertThat(cluster.awaitEvent(candidate.id.value(), EventKind.PROMOTE_ERROR)

@@ -3,6 +3,7 @@ package io.pgbaton.realcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,14 +68,15 @@ class ServiceStartTest {
     private ExternalCommand.Result run(String service, String subscriptions, String... settings) throws IOException {
         Path yaml = Files.writeString(directory.resolve("subscriptions.yaml"), subscriptions);
         String extra = service.equals("notifier") ? "pgbaton.notifier.subscriptions=" + yaml : "";
-        Path file = Files.writeString(
-                directory.resolve(service + ".properties"), """
-                pgbaton.bus=127.0.0.1:1
+        String closed = FreePort.closedAddress();
+        Path file = Files.writeString(directory.resolve(service + ".properties"), """
+                pgbaton.bus=%s
                 quarkus.http.port=0
-                quarkus.datasource.jdbc.url=jdbc:postgresql://127.0.0.1:1/none
+                quarkus.datasource.jdbc.url=jdbc:postgresql://%s/none
                 %s
                 %s
-                """.formatted(extra, String.join("\n", settings)));
+                """.formatted(
+                        closed, closed, extra, String.join("\n", settings)));
         Installation installation = Installation.find();
         return ExternalCommand.tryToRun(
                 TIMEOUT,

@@ -42,6 +42,11 @@ public final class FreePort {
         throw new FleetException("No free port found between " + FIRST + " and " + LAST);
     }
 
+    /// Returns a reserved `host:port` that refuses connections.
+    public static String closedAddress() {
+        return "127.0.0.1:" + next();
+    }
+
     /// Returns the base of a range of 1000 ports for a fleet. Only the base port is checked. This process is given a
     /// range again once its fleet has stopped.
     public static int nextFleetRange() {
