@@ -10,6 +10,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
@@ -45,7 +45,7 @@ class KilledNotifiersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Pattern MARK = Pattern.compile("event ([0-9]+)-([0-9]+) (refused|welcome)");
 
-    private final String fleet = "k" + UUID.randomUUID().toString().substring(0, 8);
+    private final String fleet = UniqueName.startingWith("k");
     private final Random random = new Random(20_261_123);
     private final ConcurrentLinkedQueue<String> accepted = new ConcurrentLinkedQueue<>();
     private final Map<String, Set<String>> ids = new ConcurrentHashMap<>();

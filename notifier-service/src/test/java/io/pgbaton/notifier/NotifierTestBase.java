@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.service.jdbc.Sql;
@@ -14,7 +15,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class NotifierTestBase {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    final String cluster = "c" + UUID.randomUUID().toString().substring(0, 8);
+    final String cluster = UniqueName.startingWith("c");
     final ReceivingHook hook = new ReceivingHook();
     final ReceivingMailbox mailbox = new ReceivingMailbox();
 

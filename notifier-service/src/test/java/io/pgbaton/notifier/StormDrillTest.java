@@ -7,11 +7,11 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class StormDrillTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long MAX_BYTES = 32L << 20;
 
-    private final String fleet = "s" + UUID.randomUUID().toString().substring(0, 8);
+    private final String fleet = UniqueName.startingWith("s");
 
     @TempDir
     private Path directory;

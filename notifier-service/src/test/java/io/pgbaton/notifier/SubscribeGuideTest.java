@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.ExternalCommand;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +39,7 @@ class SubscribeGuideTest {
 
     private static final Map<String, String> FILES = new HashMap<>();
 
-    private final String cluster = "orders-" + UUID.randomUUID().toString().substring(0, 8);
+    private final String cluster = UniqueName.startingWith("orders-");
     private final List<Process> programs = new ArrayList<>();
 
     @TempDir

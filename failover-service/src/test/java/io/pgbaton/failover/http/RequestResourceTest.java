@@ -12,6 +12,7 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.fleet.junit.RealKafka;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.service.ServiceCredentials;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -42,7 +42,7 @@ class RequestResourceTest {
     private static final String REGISTER =
             "{\"by\":\"alice\",\"dryRun\":%s,\"wish\":{\"type\":\"register-primary\",\"node\":1}}";
 
-    private final String cluster = "h" + UUID.randomUUID().toString().substring(0, 8);
+    private final String cluster = UniqueName.startingWith("h");
     private final KafkaBroker broker;
     private FailoverService service;
     private RequestResource resource;

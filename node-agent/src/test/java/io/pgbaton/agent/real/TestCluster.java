@@ -26,6 +26,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.ServiceAction;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
@@ -42,7 +43,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionTimeoutException;
@@ -55,7 +55,7 @@ final class TestCluster implements AutoCloseable {
     private static final String WRITE_WAL =
             "SET synchronous_commit = local; SELECT pg_logical_emit_message(true, 'test', '')";
 
-    final ClusterId id = new ClusterId("c" + UUID.randomUUID().toString().substring(0, 8));
+    final ClusterId id = new ClusterId(UniqueName.startingWith("c"));
     private final List<TestNode> nodes = new ArrayList<>();
     private final String bootstrap;
     private final PostgresBinaries binaries;

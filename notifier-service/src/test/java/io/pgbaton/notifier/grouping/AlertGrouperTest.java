@@ -6,6 +6,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.MigratedDatabase;
@@ -44,7 +45,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -64,7 +64,7 @@ class AlertGrouperTest {
     private static final String CRITICAL = "critical";
     private static final Duration AFTER = Duration.ofMinutes(15);
 
-    private final String fleet = "a" + UUID.randomUUID().toString().substring(0, 8);
+    private final String fleet = UniqueName.startingWith("a");
     private final ReceiverId pager = new ReceiverId("pagerduty", fleet);
     private final ReceiverId mail = ReceiverId.mail(fleet + "@example.com");
     private final AtomicReference<Instant> now = new AtomicReference<>(Events.AT);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.fleet.junit.RealPostgres;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.MigratedDatabase;
@@ -41,7 +42,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class AlertResenderTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final String cluster = "a" + UUID.randomUUID().toString().substring(0, 8);
+    private final String cluster = UniqueName.startingWith("a");
     /// The number of this cluster's alerts that each replica received.
     private final List<Long> resentCounts = new CopyOnWriteArrayList<>();
 

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.notifier.MigratedDatabase;
 import io.pgbaton.notifier.delivery.Attempt;
@@ -52,7 +53,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// are read back from the delivery log, so they carry only what a row stores.
 final class ClusterFixture {
 
-    final String name = "c" + UUID.randomUUID().toString().substring(0, 8);
+    final String name = UniqueName.startingWith("c");
     final List<Delivery> sent = new CopyOnWriteArrayList<>();
     final Database database;
     final DeliveryLog table;
