@@ -27,7 +27,8 @@ record RunbookHost(FleetDirectory fleet, NodePlan node, OsUser user, PostgresBin
                 case $* in
                     'start pgbaton-agent' | 'enable --now pgbaton-agent')
                         cli=$(sed -n "s/.*exec '\\(.*\\)' .*/\\1/p" "$(command -v pgbaton)")
-                        (cd / && exec setsid env -u PGHOST -u PGPORT -u PGUSER -u PGDATABASE -u PGPASSFILE \\
+                        (cd / && exec setsid env --default-signal \\
+                            -u PGHOST -u PGPORT -u PGUSER -u PGDATABASE -u PGPASSFILE \\
                             "$cli-agent" -f "$NODE_HOME/agent.conf") >>"$NODE_HOME/agent.log" 2>&1 </dev/null &
                         ;;
                     'stop pgbaton-agent' | 'disable --now pgbaton-agent')

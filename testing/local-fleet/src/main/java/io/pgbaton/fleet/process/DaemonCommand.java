@@ -18,7 +18,8 @@ public record DaemonCommand(List<String> arguments, Map<String, String> environm
     }
 
     public ProcessId start(OsUser user) {
-        List<String> command = new ArrayList<>(List.of("setsid"));
+        // a shell cannot trap a signal that was ignored at its start, as HUP is under nohup
+        List<String> command = new ArrayList<>(List.of("setsid", "env", "--default-signal"));
         command.addAll(user.command(arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(new File("/"))
