@@ -11,10 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @RealCluster
-@Tag("features")
+@Tag("agent")
 class PrimaryWatchTest {
 
     @Test
+    @Tag("features")
     void witnessAndStandbyReportWhetherPrimaryResponds(TestCluster cluster) {
         TestNode primary = cluster.primary(1);
         cluster.standby(2);
@@ -44,6 +45,17 @@ class PrimaryWatchTest {
         cluster.awaitHeartbeats(3, 5);
         assertThat(cluster.promises(cluster.view().term().next()))
                 .noneMatch(answer -> answer.node().equals(witness.id));
+    }
+
+    @Test
+    void witnessWatchesTheAgentAndNotTheServer(TestCluster cluster) {
+        TestNode primary = cluster.primary(1);
+        cluster.node(2, "witness = true").startAgent();
+        cluster.await(2, beat -> seesWithin(beat, 2_000));
+
+        primary.killAgent();
+
+        cluster.await(2, beat -> beat.sight() != null && !seesWithin(beat, 3_000));
     }
 
     private static boolean seesWithin(Heartbeat beat, long millis) {

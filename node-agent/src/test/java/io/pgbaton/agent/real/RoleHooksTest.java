@@ -17,7 +17,8 @@ class RoleHooksTest {
 
     @Test
     void cleanSwitchoverRunsHooksAndNeedsNoRewind(TestCluster cluster) {
-        TestNode first = cluster.primary(1, "role_change_command = 'echo $PGBATON_ROLE $PGBATON_TERM'");
+        TestNode first =
+                cluster.primary(1, "role_change_command = 'echo $PGBATON_CLUSTER $PGBATON_ROLE $PGBATON_TERM'");
         cluster.standby(2, "role_change_command = false");
         first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
 
@@ -35,7 +36,7 @@ class RoleHooksTest {
                         .content()
                         .containsSubsequence(
                                 "on_role_change primary " + cluster.id,
-                                "fenced 1 on_stop primary " + cluster.id,
+                                cluster.id + " fenced 1 on_stop primary " + cluster.id,
                                 "on_role_change replica " + cluster.id));
     }
 }

@@ -36,6 +36,8 @@ class ContainersTest {
     static void up() throws IOException {
         engineWasRunning = ContainerFleet.isEngineRunning();
         fleet = ContainerFleet.up();
+        awaitHealthy();
+        assertThat(fleet.writable()).as("the first primary").containsExactly("orders-1");
     }
 
     @AfterAll

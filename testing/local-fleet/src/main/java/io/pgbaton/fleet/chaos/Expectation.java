@@ -60,6 +60,10 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
         return new Expectation(handovers, loss, gap, recovery);
     }
 
+    Expectation withoutHandover() {
+        return new Expectation(Handovers.NONE, loss, gap, back);
+    }
+
     /// Returns the failed checks. They do not depend on the machine's load.
     public List<String> broken(ClientImpact impact) {
         List<String> broken = new ArrayList<>();

@@ -272,6 +272,12 @@ public final class Testbed {
         expectation = next;
     }
 
+    /// Fails the scenario if the primary role moves at any time, including the recovery.
+    public void forbidHandover() {
+        check(expectation.handovers().allows(0), "the primary did not change, expected " + expectation.handovers());
+        expectation = expectation.withoutHandover();
+    }
+
     private void checkPrimaryKeptRunning() {
         check(!hasPrimaryStopped(), "the healthy primary " + primary.label() + " was stopped or restarted");
     }

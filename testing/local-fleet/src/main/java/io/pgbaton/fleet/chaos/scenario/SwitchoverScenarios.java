@@ -279,6 +279,9 @@ final class SwitchoverScenarios {
         testbed.check(
                 result.toString().matches(changed ? COMPLETED : ROLLED_BACK),
                 "the CLI reported \"" + result + "\", but the primary has " + (changed ? "changed" : "not changed"));
+        if (!changed) {
+            testbed.forbidHandover();
+        }
         return result.lastLine();
     }
 }
