@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.SurvivingRows;
@@ -124,11 +125,18 @@ class FleetOperationsTest {
     }
 
     private static void valueThatPreventsStartStopsRestartAtFirstStandby() throws Exception {
+        // the standbys restart in the order of their registration, and the sandbox clones them concurrently
+        ClusterView view = sandbox.view();
+        String first = view.members().stream()
+                .filter(member -> !view.isPrimary(member.node()))
+                .map(member -> member.profile().name())
+                .findFirst()
+                .orElseThrow();
         sandbox.succeeds("cluster config set orders ssl_key_file=PG_VERSION");
         Sandbox.Result restart = pgbaton("cluster restart orders --json");
         String id = restart.json().at("/operation/id").asText();
 
-        assertThat(restart.errors()).contains("n2: PostgreSQL did not start with the new ssl_key_file");
+        assertThat(restart.errors()).contains(first + ": PostgreSQL did not start with the new ssl_key_file");
         assertThat(restart.status()).isEqualTo(30);
         assertThat(onAll("SELECT 1")).hasSize(4);
         assertThat(pgbaton("cluster config rollback orders").errors()).contains("reserved by operation " + id);
