@@ -128,10 +128,20 @@ public final class FailoverApi {
     }
 
     public RequestStatus submit(String cluster, Request.Wish wish) {
-        return http.post(
-                "/api/v1/clusters/" + cluster + "/requests",
-                new RequestBody("sandbox", false, wish),
-                RequestStatus.class);
+        return submit(cluster, new RequestBody("sandbox", false, wish));
+    }
+
+    private RequestStatus submit(String cluster, RequestBody body) {
+        return http.post("/api/v1/clusters/" + cluster + "/requests", body, RequestStatus.class);
+    }
+
+    /// Whether a dry run of `wish` succeeds.
+    public boolean isFeasible(String cluster, Request.Wish wish) {
+        RequestStatus submitted = submit(cluster, new RequestBody("sandbox", true, wish));
+        Deadline.in(REQUEST_TIMEOUT)
+                .pollingEvery(POLL_INTERVAL)
+                .await(() -> status(submitted).state() != RequestStatus.State.RUNNING);
+        return status(submitted).state() == RequestStatus.State.DONE;
     }
 
     /// Requests a switchover to the standby that the service selects, and waits for it to complete.

@@ -127,11 +127,15 @@ final class OperatorTools {
         }
     }
 
-    /// Requests a service action for one server and waits for it to succeed.
+    /// Requests a service action for one server and waits for it to succeed. The failover service refuses a start
+    /// until a heartbeat shows that the server is down, which can be after the stop request has completed.
     void requestServiceAction(NodePlan node, ServiceAction action) {
         FailoverApi service = testbed.failover();
-        RequestStatus submitted =
-                service.submit(node.cluster(), new Request.ServeNode(new NodeId(node.number()), action));
+        Request.Wish wish = new Request.ServeNode(new NodeId(node.number()), action);
+        testbed.poll(
+                action.word() + " of " + node.label() + " to be possible",
+                () -> service.isFeasible(node.cluster(), wish));
+        RequestStatus submitted = service.submit(node.cluster(), wish);
         testbed.await(
                 action.word() + " of " + node.label() + " to complete",
                 () -> service.status(submitted).state() != RequestStatus.State.RUNNING);
