@@ -34,6 +34,8 @@ class NonTransactionalSenderTest {
             admin.createTopics(List.of(new NewTopic(HEARTBEATS.topic(), 1, (short) 1)))
                     .all()
                     .get();
+            // the broker learns of a topic after the controller has created it
+            until(() -> admin.listTopics().names().get().contains(HEARTBEATS.topic()));
             for (int i = 0; i < INTRODUCTIONS; i++) {
                 sender.send(new VerifiedGroupMembers.Introduction("member", true));
             }

@@ -27,7 +27,7 @@ public final class KafkaTopics {
 
     private KafkaTopics() {}
 
-    /// Creates all missing topics with the settings from the contracts.
+    /// Creates all missing topics with the settings from the contracts. Returns when the broker reports them.
     public static void createAll(KafkaBroker broker, int partitions) {
         createAll(broker.bootstrapServers(), partitions);
     }
@@ -40,6 +40,9 @@ public final class KafkaTopics {
                     .map(topic -> new NewTopic(topic.topicName(), partitions, (short) 1).configs(topic.settings()))
                     .toList();
             admin.createTopics(missing).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            while (counts(admin).size() < Topic.values().length) {
+                Thread.sleep(50);
+            }
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Cannot create the topics on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
