@@ -37,7 +37,7 @@ class PlaintextPortCheckTest {
     void reportsNothingIfNoServerResponds() throws IOException {
         try (ServerSocket silent = listening();
                 Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             KafkaEndpoint kafka =
                     KafkaEndpoint.plain(addressOf(silent) + ",127.0.0.1:" + closed.getLocalPort() + ",no port");
 

@@ -56,7 +56,7 @@ class ServiceCredentialsTest {
     @Test
     void startsIfBrokerIsUnavailable() throws IOException {
         try (Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
             assertThat(withKafkaAt("127.0.0.1:" + closed.getLocalPort()).own()).isEmpty();
         }
