@@ -137,11 +137,7 @@ public final class FailoverApi {
 
     /// Whether a dry run of `wish` succeeds.
     public boolean isFeasible(String cluster, Request.Wish wish) {
-        RequestStatus submitted = submit(cluster, new RequestBody("sandbox", true, wish));
-        Deadline.in(REQUEST_TIMEOUT)
-                .pollingEvery(POLL_INTERVAL)
-                .await(() -> status(submitted).state() != RequestStatus.State.RUNNING);
-        return status(submitted).state() == RequestStatus.State.DONE;
+        return submit(cluster, new RequestBody("sandbox", true, wish)).state() == RequestStatus.State.DONE;
     }
 
     /// Requests a switchover to the standby that the service selects, and waits for it to complete.
