@@ -3,7 +3,9 @@ package io.pgbaton.fleet.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.process.Deadline;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -40,9 +43,7 @@ public final class KafkaTopics {
                     .map(topic -> new NewTopic(topic.topicName(), partitions, (short) 1).configs(topic.settings()))
                     .toList();
             admin.createTopics(missing).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            while (counts(admin).size() < Topic.values().length) {
-                Thread.sleep(50);
-            }
+            awaitCounts(admin, reported -> reported.size() == Topic.values().length);
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Cannot create the topics on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
@@ -65,14 +66,23 @@ public final class KafkaTopics {
             Map<String, NewPartitions> increases = new HashMap<>();
             counts.keySet().forEach(topic -> increases.put(topic, NewPartitions.increaseTo(newCount)));
             admin.createPartitions(increases).all().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            while (Collections.min(counts(admin).values()) < newCount) {
-                Thread.sleep(50);
-            }
+            awaitCounts(admin, reported -> Collections.min(reported.values()) >= newCount);
         } catch (ExecutionException | TimeoutException e) {
             throw new FleetException("Cannot add partitions on " + bootstrapServers + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FleetException("Interrupted while adding partitions", e);
+        }
+    }
+
+    private static void awaitCounts(Admin admin, Predicate<Map<String, Integer>> condition)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        Deadline deadline = Deadline.in(Duration.ofSeconds(TIMEOUT_SECONDS));
+        while (!condition.test(counts(admin))) {
+            if (deadline.isExpired()) {
+                throw new TimeoutException("the broker did not report them within " + TIMEOUT_SECONDS + " s");
+            }
+            Thread.sleep(50);
         }
     }
 
