@@ -41,8 +41,7 @@ public final class TestDirectories {
     }
 
     /// Recursively deletes `directory`, after [#keepLogs]. Tolerates files that disappear meanwhile, such as those of
-    /// an
-    /// exiting server.
+    /// an exiting server.
     public static void delete(Path directory) {
         if (!Files.exists(directory)) {
             return;
