@@ -58,6 +58,15 @@ build() {
     run_maven -T2 "$@" "${options[@]}"
 }
 
+# Runs the pgbaton-aot at $1. Training uses fixed loopback ports, so it gets its own network namespace if possible.
+train() {
+    if unshare --net ip link set lo up 2>/dev/null; then
+        unshare --net sh -c 'ip link set lo up && exec sh "$@"' train "$1" cli agent failover
+    else
+        sh "$1" cli agent failover
+    fi
+}
+
 build_previous_release() (
     [ ! -e "$previous_tree/built" ] || exit 0
     say "building release $previous_release for the upgrade scenarios ..."
@@ -66,7 +75,7 @@ build_previous_release() (
     { git clone -q --shared --no-checkout . "$previous_tree" && git -C "$previous_tree" checkout -q "$previous_release"; } ||
         refuse "the upgrade scenarios need commit $previous_release: run git fetch --unshallow"
     cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -pl distribution -am package &&
-        sh distribution/target/pgbaton-*/bin/pgbaton-aot cli agent failover && : >built
+        train distribution/target/pgbaton-*/bin/pgbaton-aot && : >built
 )
 
 # Trains the caches once per build and outside every test's timeout, if the shard uses the distribution.
@@ -74,7 +83,7 @@ train_caches() {
     local trainer
     grep -rqF "@Tag(\"$1\")" testing/cluster-tests/src || return 0
     for trainer in distribution/target/pgbaton-*/bin/pgbaton-aot; do
-        [ ! -x "$trainer" ] || [ -e "${trainer%/bin/*}/lib/failover/failover.aot" ] || "$trainer" cli agent failover
+        [ ! -x "$trainer" ] || [ -e "${trainer%/bin/*}/lib/failover/failover.aot" ] || train "$trainer"
     done
 }
 
