@@ -7,6 +7,7 @@ import io.pgbaton.notifier.config.SubscriptionsFile;
 import io.pgbaton.notifier.config.SubscriptionsReloader;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.service.ServiceCredentials;
+import io.pgbaton.service.jdbc.Migrations;
 import io.pgbaton.service.settings.KnownSettings;
 import io.pgbaton.service.settings.SettingsCheck;
 import io.quarkus.runtime.Quarkus;
@@ -73,7 +74,7 @@ public class NotifierService {
                     new SubscriptionsReloader(new SubscriptionsFile(file, System::getenv));
             Notifier started = new Notifier(
                     config,
-                    new Notifier.Resources(bus, database, migration::migrate, meters, instance()),
+                    new Notifier.Resources(bus, database, () -> Migrations.apply(migration), meters, instance()),
                     subscriptions);
             notifier = started;
             started.start(events);

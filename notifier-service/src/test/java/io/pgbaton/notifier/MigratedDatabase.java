@@ -1,6 +1,7 @@
 package io.pgbaton.notifier;
 
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.service.jdbc.Migrations;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -18,11 +19,10 @@ public final class MigratedDatabase {
     }
 
     static void migrate(DataSource source) {
-        Flyway.configure()
+        Migrations.apply(Flyway.configure()
                 .dataSource(source)
                 .locations("db/notifier")
                 .schemas("notifier")
-                .load()
-                .migrate();
+                .load());
     }
 }

@@ -2,6 +2,7 @@ package io.pgbaton.monitor.history.table;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.pgbaton.service.jdbc.Migrations;
 import io.pgbaton.service.jdbc.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -127,7 +128,7 @@ public class HistoryDatabase {
         // Fails fast, with a clearer message than Flyway's, if the database is unreachable.
         source.getConnection().close();
         try {
-            flyway.migrate();
+            Migrations.apply(flyway);
             reportOutdatedViews();
             migrated = true;
         } catch (FlywayException e) {
