@@ -275,12 +275,10 @@ final class RepmgrCluster implements AutoCloseable {
     }
 
     /// Returns the processes whose command line contains the directory: repmgrd, guards, agents and services.
+    /// `arguments()` would miss the services, because it is empty if the command line is longer than a memory page.
     private List<Long> processes() {
         return ProcessHandle.allProcesses()
-                .filter(process -> process.info()
-                        .arguments()
-                        .map(arguments -> String.join(" ", arguments).contains(directory.toString()))
-                        .orElse(false))
+                .filter(process -> process.info().commandLine().orElse("").contains(directory.toString()))
                 .map(ProcessHandle::pid)
                 .filter(pid -> pid != ProcessHandle.current().pid())
                 .collect(Collectors.toList());
