@@ -22,6 +22,10 @@
       <artifactId>contracts</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>service-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>

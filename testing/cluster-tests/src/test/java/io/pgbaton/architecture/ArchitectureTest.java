@@ -33,6 +33,16 @@ class ArchitectureTest {
         "io.pgbaton.service.access",
     };
 
+    /// A direct call of Flyway would commit a migration and its schema history row separately.
+    @Test
+    void servicesMigrateOnlyThroughMigrations() {
+        assertThat(ProductionCode.read().stream()
+                        .flatMap(type -> type.getAccessesFromSelf().stream())
+                        .filter(access -> access.getTarget().getFullName().equals("org.flywaydb.core.Flyway.migrate()"))
+                        .map(access -> access.getOriginOwner().getSimpleName()))
+                .containsExactly("Migrations");
+    }
+
     @Test
     void purePackagesDoNoIo() {
         noClasses()

@@ -18,6 +18,7 @@ import io.pgbaton.monitor.history.HeartbeatSampler;
 import io.pgbaton.monitor.history.table.Sample;
 import io.pgbaton.monitor.history.table.SampleTable;
 import io.pgbaton.monitor.history.table.StoredOffsets;
+import io.pgbaton.service.jdbc.Migrations;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -77,12 +78,11 @@ public final class HistoryBench {
         }
         int rows = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 500_000;
         int seconds = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 0;
-        Flyway.configure()
+        Migrations.apply(Flyway.configure()
                 .dataSource(arguments[0], null, null)
                 .locations("db/history")
                 .schemas("repmgr")
-                .load()
-                .migrate();
+                .load());
         try (Connection connection = DriverManager.getConnection(arguments[0])) {
             connection.setAutoCommit(false);
             HistoryBench bench = new HistoryBench(connection);
