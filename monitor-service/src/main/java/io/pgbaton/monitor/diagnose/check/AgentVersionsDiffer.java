@@ -17,7 +17,7 @@ public final class AgentVersionsDiffer implements ClusterCheck {
                     "agent_versions_differ",
                     Severity.NOTICE,
                     "the agents of a cluster have been running different versions for an hour",
-                    "Finish the upgrade: standby agents first, then the primary's agent. PostgreSQL keeps running during the upgrade. See `docs/operations/upgrades.md`.")
+                    "Finish the upgrade: standby agents first, then the primary's agent. See `docs/operations/upgrades.md`.")
             .withMinDuration(Duration.ofHours(1));
 
     @Override
