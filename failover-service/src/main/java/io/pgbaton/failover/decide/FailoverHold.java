@@ -4,6 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.decide.election.MemberReports;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
@@ -22,12 +23,22 @@ import java.util.Optional;
 /// failover in progress, which would leave the cluster worse off, and it does not block operator requests.
 public record FailoverHold(Reason reason, String details, String advice) {
 
+    /// How long the flapping limit waits for the primary's server to restart before a standby takes over.
+    private static final Duration FLAPPING_RESTART_TIMEOUT = Duration.ofSeconds(10);
+
     public static Optional<FailoverHold> of(Situation situation) {
         return paused(situation).or(() -> recentFailover(situation));
     }
 
-    static boolean limitsFlapping(Situation situation) {
-        return recentFailover(situation).isPresent();
+    /// Whether the primary's agent is restarting its server and has time left (rule F11).
+    private static boolean isRestartAwaited(Situation situation, Duration timeout) {
+        Milestone reported = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
+        boolean timedOut = situation.view().phase() instanceof Phase.Steady
+                ? situation.isMarked(reported) && situation.isDue(reported, timeout)
+                : situation.phaseLasted(timeout);
+        return !timedOut
+                && !(situation.lease() instanceof LeaseStatus.Lapsed)
+                && situation.isReporting(situation.primary());
     }
 
     private static Optional<FailoverHold> paused(Situation situation) {
@@ -49,8 +60,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
     /// Limits flapping: whatever made one primary fail may make the next one fail too.
     private static Optional<FailoverHold> recentFailover(Situation situation) {
         FailoverRules.Options options = situation.rules().options();
-        boolean gone = situation.lease() instanceof LeaseStatus.Lapsed;
-        if (gone && options.whenPrimaryGone()) {
+        if (options.whenPrimaryGone() && !isRestartAwaited(situation, FLAPPING_RESTART_TIMEOUT)) {
             return Optional.empty();
         }
         return situation
@@ -59,12 +69,15 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .failedOver()
                 .filter(last -> !last.acknowledged())
                 .filter(last -> age(situation, last).compareTo(options.minimumInterval()) < 0)
-                .map(last -> new FailoverHold(
-                        Reason.FAILED_OVER_LATELY,
-                        "the last failover was " + age(situation, last).toSeconds()
-                                + " s ago, minimum-failover-interval is "
-                                + options.minimumInterval().toSeconds() + " s",
-                        "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
+                .map(
+                        last -> new FailoverHold(
+                                Reason.FAILED_OVER_LATELY,
+                                "the last failover was " + age(situation, last).toSeconds()
+                                        + " s ago, minimum-failover-interval is "
+                                        + options.minimumInterval().toSeconds() + " s",
+                                options.whenPrimaryGone()
+                                        ? "the primary is restarted in place, and a standby takes over if that fails; run `pgbaton cluster acknowledge` to fail over immediately"
+                                        : "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
     }
 
     /// Uses the absolute value, so that a wall clock that was set back cannot extend the hold beyond the interval.

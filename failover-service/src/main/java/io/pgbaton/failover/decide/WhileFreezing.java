@@ -3,6 +3,7 @@ package io.pgbaton.failover.decide;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.election.ElectionChoice;
@@ -60,12 +61,13 @@ public final class WhileFreezing {
             reopenWithNewerTerm();
             return;
         }
-        if (freezing.cause() == Reason.FAILED_OVER_LATELY && !FailoverHold.limitsFlapping(situation)) {
-            // the limit expired or was acknowledged before the old primary answered: any node may be chosen
+        if (ElectionInitiator.isResumption(freezing)
+                && FailoverHold.of(situation).isEmpty()) {
             Reason cause = Reason.PRIMARY_RELEASED;
             draft.phase(
                     new Phase.Freezing(freezing.next(), cause, freezing.released(), null),
-                    new DecisionBuilder.Justification(cause, "minimum-failover-interval no longer applies"));
+                    new DecisionBuilder.Justification(
+                            cause, situation.primaryName() + " has not resumed, and any node can be chosen"));
             return;
         }
         draft.proveSilence(lease);

@@ -125,7 +125,12 @@ public final class WhilePromoting {
     /// too.
     private void reopenElection(Reason cause) {
         boolean released = cause == Reason.PRIMARY_RELEASED;
-        Reason recordedCause = promoting.cause() == Reason.PRIMARY_CAME_BACK ? cause : Reason.PROMOTION_TIMED_OUT;
+        Reason recordedCause = switch (promoting.cause()) {
+            case PRIMARY_CAME_BACK -> cause;
+            // a primary that fails to resume during a pause is not replaced
+            case PAUSED -> Reason.PAUSED;
+            default -> Reason.PROMOTION_TIMED_OUT;
+        };
         String failure = situation.primaryName() + " did not become primary under term "
                 + situation.view().term() + ": " + cause.meaning();
         ElectionCommands.open(

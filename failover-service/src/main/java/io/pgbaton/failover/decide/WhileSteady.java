@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
@@ -59,12 +60,12 @@ public final class WhileSteady {
             return;
         }
         Optional<FailoverHold> hold = FailoverHold.of(situation);
-        if (hold.filter(one -> one.reason() == Reason.FAILED_OVER_LATELY).isPresent() && canResume(cause)) {
+        if (hold.isPresent() && canResume(cause)) {
             ElectionCommands.open(
                     situation,
                     draft,
                     new Phase.Freezing(
-                            situation.nextTerm(), Reason.FAILED_OVER_LATELY, cause == Reason.PRIMARY_RELEASED, null),
+                            situation.nextTerm(), hold.get().reason(), cause == Reason.PRIMARY_RELEASED, null),
                     situation.primaryName() + " resumes as the primary");
             return;
         }
@@ -80,11 +81,13 @@ public final class WhileSteady {
         }
     }
 
-    /// The flapping limit stops the role from moving, never the same node from resuming (rule F11). A new agent on
+    /// A hold stops the role from moving, never the same node from resuming (rule F11). A new agent on
     /// the primary's host can take over only in an open election (rule D2).
     private boolean canResume(Reason cause) {
         NodeEvidence primary = situation.of(situation.primary());
         boolean restarted = cause == Reason.PRIMARY_RELEASED
+                && !primary.isRestoring()
+                && FreezeAnswers.isOfThisSystem(situation, situation.primary())
                 && situation.isReporting(situation.primary())
                 && primary.heartbeat()
                         .filter(heartbeat -> heartbeat.servesAs(Role.STANDBY))

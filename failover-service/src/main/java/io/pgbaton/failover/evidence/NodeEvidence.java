@@ -194,6 +194,13 @@ public record NodeEvidence(
         return Optional.ofNullable(description).map(NodeDescribed::condition).map(NodeDescribed.Condition::trouble);
     }
 
+    /// Whether the server is in a deliberate point-in-time recovery (rule C1).
+    public boolean isRestoring() {
+        return trouble()
+                .filter(reason -> reason == Reason.RESTORE_IN_PROGRESS || reason == Reason.RESTORE_COMPLETE)
+                .isPresent();
+    }
+
     public Optional<ParameterReport> parameters() {
         return Optional.ofNullable(description).map(NodeDescribed::parameters);
     }

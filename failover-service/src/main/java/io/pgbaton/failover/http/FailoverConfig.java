@@ -94,15 +94,15 @@ interface FailoverConfig {
         @WithDefault("16MiB")
         String maximumLag();
 
-        /// A second automatic failover within this interval requires an acknowledgment.
+        /// Within this interval of an unacknowledged failover, a failed primary is restarted in place if possible.
         @WithName("minimum-failover-interval")
         @WithDefault("10m")
         Duration minimumFailoverInterval();
 
-        /// Whether a second failover within `minimum-failover-interval` starts without an acknowledgment when
-        /// the primary's heartbeats stop and its lease expires.
+        /// Whether a standby takes over within `minimum-failover-interval` if the primary is unreachable or does not
+        /// restart within 10 s. If false, that failover requires an acknowledgment.
         @WithName("failover-when-primary-gone")
-        @WithDefault("false")
+        @WithDefault("true")
         boolean failoverWhenPrimaryGone();
 
         /// A switchover is refused, unless forced, while more WAL segments than this are waiting to be

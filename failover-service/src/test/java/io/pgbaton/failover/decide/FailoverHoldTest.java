@@ -11,6 +11,8 @@ import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Conditions that block automatic failover: a pause and a recent failover.
 class FailoverHoldTest {
@@ -192,5 +194,50 @@ class FailoverHoldTest {
         assertThat(world.phase()).isInstanceOf(Phase.Steady.class);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.FAILED_OVER_LATELY.name());
+    }
+
+    @Test
+    void primaryResumesDuringPause() {
+        world.submit(new Request.Pause("maintenance", null));
+        world.run(SOON);
+        crash(1);
+        world.get(1).startAsStandby();
+
+        assertThat(world.runUntil(() -> world.isSteady(1) && world.get(1).isPrimary(), Duration.ofSeconds(5)))
+                .isTrue();
+        assertThat(world.view().policy().paused()).isPresent();
+    }
+
+    @Test
+    void failedResumptionDuringPausePromotesNoStandby() {
+        world.submit(new Request.Pause("maintenance", null));
+        world.run(SOON);
+        crash(1);
+        world.get(1).promotes = false;
+        world.get(1).startAsStandby();
+
+        assertThat(world.runUntil(() -> !world.view().isPrimary(new NodeId(1)), Duration.ofMinutes(3)))
+                .isFalse();
+    }
+
+    @Test
+    void flappingLimitPrefersRestartInPlace() {
+        failOverOnce(FailoverRules.Options.DEFAULT);
+        crash(2);
+        world.get(2).startAsStandby();
+
+        assertThat(world.runUntil(() -> world.isSteady(2) && world.get(2).isPrimary(), Duration.ofSeconds(5)))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void flappingLimitYieldsIfPrimaryDoesNotReturn(boolean agentStops) {
+        failOverOnce(FailoverRules.Options.DEFAULT);
+        crash(2);
+        world.get(2).silent = agentStops;
+
+        assertThat(world.runUntil(() -> world.isSteady(1), Duration.ofSeconds(agentStops ? 5 : 15)))
+                .isTrue();
     }
 }

@@ -17,4 +17,9 @@ public sealed interface ElectionInitiator {
     static boolean isEmergency(Phase.Freezing freezing) {
         return freezing.cause() == Reason.CHOSEN_BY_OPERATOR || freezing.cause() == Reason.LOSS_ACCEPTED;
     }
+
+    /// Whether a hold on automatic failover lets this election choose only the view's primary (rule F11).
+    static boolean isResumption(Phase.Freezing freezing) {
+        return freezing.cause() == Reason.FAILED_OVER_LATELY || freezing.cause() == Reason.PAUSED;
+    }
 }

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.CommitProof;
+import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.candidate.RankingResult;
@@ -53,7 +54,7 @@ public final class ElectionChoice {
     }
 
     public void choose() {
-        if (freezing.cause() == Reason.FAILED_OVER_LATELY) {
+        if (ElectionInitiator.isResumption(freezing)) {
             resumeOldPrimary();
         } else if (RequestedChoice.applies(situation, freezing)) {
             new RequestedChoice(rankings, draft).choose();
@@ -114,7 +115,7 @@ public final class ElectionChoice {
                         .isPresent();
     }
 
-    /// The flapping limit (rule F11) keeps the role where it is.
+    /// A hold on automatic failover (rule F11) keeps the role where it is.
     private void resumeOldPrimary() {
         List<Candidate> last = rankings.formerPrimaries().stream()
                 .filter(former -> situation.view().isPrimary(former.node()))

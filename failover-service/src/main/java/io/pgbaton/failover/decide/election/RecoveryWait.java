@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.candidate.CommitProof;
+import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
@@ -50,9 +51,9 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
         NodeId requested =
                 freezing.switchover() == null ? null : freezing.switchover().to();
         boolean settled = switch (freezing.cause()) {
-            case FAILED_OVER_LATELY, REQUESTED_NODE_FAILED -> true;
+            case REQUESTED_NODE_FAILED -> true;
             case SWITCHOVER_REQUESTED, LOSS_ACCEPTED, PROMOTION_TIMED_OUT -> requested != null;
-            default -> false;
+            default -> ElectionInitiator.isResumption(freezing);
         };
         return nodes().stream()
                 .filter(node -> !situation.view().isPrimary(node) && !node.equals(situation.lastWriter()))

@@ -105,8 +105,7 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
             return Optional.of(Reason.DUPLICATE_NODE);
         }
         return FreezeAnswers.isOfThisSystem(situation, node.node())
-                ? node.trouble()
-                        .filter(reason -> reason == Reason.RESTORE_IN_PROGRESS || reason == Reason.RESTORE_COMPLETE)
+                ? node.trouble().filter(_ -> node.isRestoring())
                 : Optional.of(Reason.SYSTEM_ID_MISMATCH);
     }
 

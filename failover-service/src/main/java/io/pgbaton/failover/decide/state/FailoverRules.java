@@ -16,8 +16,8 @@ public record FailoverRules(
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(30);
     private static final Duration MAX_GRACE = Duration.ofHours(1);
 
-    /// A second automatic failover within `minimumInterval` requires an acknowledgment. If `whenPrimaryGone` is
-    /// true, that does not apply when the primary has gone silent.
+    /// Within `minimumInterval` of an unacknowledged failover, a failed primary is restarted in place. A standby takes
+    /// over from one that does not return only if `whenPrimaryGone` is true.
     public record Options(
             Duration minimumInterval,
             boolean whenPrimaryGone,
@@ -25,7 +25,7 @@ public record FailoverRules(
             SynchronousRules synchronous,
             SwitchoverLimits switchoverLimits) {
 
-        public static final Options DEFAULT = new Options(Duration.ofMinutes(10), false);
+        public static final Options DEFAULT = new Options(Duration.ofMinutes(10), true);
 
         public Options {
             if (minimumInterval.isNegative()) {
