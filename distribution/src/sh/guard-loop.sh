@@ -17,6 +17,7 @@ keep_guard() {
     find_cgroup
     find_priority
     adopt_agent
+    cancel_stop
     log INFO "Guarding $data${cgroup:+, with the server in a dedicated cgroup}"
     while [ -z "$over" ]; do
         look

@@ -4,10 +4,12 @@
 # How long the agent may take to give its lease back after its server has ended, and to end itself.
 RELEASE=3000
 END=10000
+# How long the agent may take to accept a stop request.
+ACCEPT=2000
 
 # TERM, INT. The steps are taken by the same loop that watches the lease: a shutdown that outlasts the lease is cut off.
 ask_stop() {
-    stopping=${stopping:-server}
+    stopping=${stopping:-announce}
     wake
 }
 
@@ -24,6 +26,8 @@ stop_step() {
     fi
     spent=$((now - step_began))
     case $stopping in
+        announce) announce_stop ;;
+        handover) await_handover ;;
         server) stop_server ;;
         release)
             # by the agent, which can tell the others; by this guard when it does not
@@ -38,6 +42,31 @@ stop_step() {
         agent) stop_agent && leave 0 ;;
     esac
     left=20
+}
+
+# Lets the agent hand over the primary role before the server stops (rule F13).
+announce_stop() {
+    if is_ours && [ -n "$postmaster" ] && printf '' 2>/dev/null >"$state/stopping" >"$state/stop.request"; then
+        next_step handover
+    else
+        next_step server
+    fi
+}
+
+await_handover() {
+    if alive "$agent" "$agent_started"; then
+        [ ! -e "$state/stop.request" ] || [ "$spent" -ge "$ACCEPT" ] || return 0
+        [ ! -e "$state/stop.accepted" ] || [ "$spent" -ge "$shutdown_millis" ] || return 0
+    fi
+    apart rm -f "$state/stop.request" "$state/stop.accepted"
+    next_step server
+}
+
+# An agent that accepted the stop request of a killed guard would never start its server.
+cancel_stop() {
+    [ -z "$stopping" ] && [ -e "$state/stopping" ] || return 0
+    [ -z "$agent" ] || kill -9 "$agent" 2>/dev/null
+    apart rm -f "$state/stopping" "$state/stop.request" "$state/stop.accepted"
 }
 
 stop_server() {
@@ -74,6 +103,6 @@ next_step() {
 # An orderly end, which a watchdog must not take for a crash.
 leave() {
     [ -z "$watchdog" ] || printf V >&8
-    apart rm -f "$state/guard.pid"
+    apart rm -f "$state/guard.pid" "$state/stopping"
     exit "$1"
 }

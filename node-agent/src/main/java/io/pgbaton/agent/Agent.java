@@ -4,6 +4,7 @@ import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.control.MoveLoop;
+import io.pgbaton.agent.control.ShutdownHandover;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
@@ -130,7 +131,7 @@ final class Agent implements AutoCloseable {
         this.kafka = new AgentKafka(
                 config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
         HeartbeatDetails details = new HeartbeatDetails(
-                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, this::condition);
+                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, leases, this::condition);
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, details),
@@ -199,6 +200,7 @@ final class Agent implements AutoCloseable {
         state.recordPorts(config.local().http().port(), config.local().peers().port());
         tls.ifPresent(fleetTls -> threads.startObserver("credentials", fleetTls::watch));
         threads.startWorker("grants", grants);
+        threads.startWorker("shutdown", new ShutdownHandover(state.path(), cluster));
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
         threads.startObserver("speaker", activeAgent);
         threads.startObserver("primary", primaryWatch);

@@ -7,6 +7,9 @@ import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.slots.ReplicationSlots;
+import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -23,6 +26,7 @@ record HeartbeatDetails(
         Optional<PgBouncerControl> pgBouncer,
         ActiveAgentCheck activeAgent,
         PrimaryWatch primaryWatch,
+        LeaseState leases,
         Supplier<NodeDescribed.@Nullable Condition> currentCondition)
         implements HeartbeatPublisher.Details {
 
@@ -59,5 +63,19 @@ record HeartbeatDetails(
     @Override
     public Optional<Observer> observer() {
         return Optional.of(serverObserver);
+    }
+
+    @Override
+    public AgentReport agent() {
+        return new AgentReport(
+                leases.rules().heartbeat(),
+                leases.isStopping(),
+                false,
+                false,
+                leases.facts().view().stream()
+                        .flatMap(view -> view.members().stream())
+                        .map(ClusterView.Member::node)
+                        .toList(),
+                0);
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "stop",
         description = {
             "Stops the agent on this host and waits until it has exited. Runs agent_service_stop_command from agent.conf (default: systemctl stop pgbaton-agent).",
-            "PostgreSQL is shut down together with the agent. On the primary this causes a failover, so the command is refused there: run pgbaton standby switchover first. To reload agent.conf without stopping the agent, run systemctl reload pgbaton-agent."
+            "PostgreSQL is shut down together with the agent. On the primary this causes a switchover, so the command requires --force there. To reload agent.conf without stopping the agent, run systemctl reload pgbaton-agent."
         },
         footer = {"", "Examples:", "  pgbaton daemon stop", "  pgbaton daemon stop -f /etc/pgbaton/agent.conf --dry-run"
         })
@@ -24,7 +24,7 @@ public final class DaemonStopCommand implements Verb {
 
     @Option(
             names = {"-F", "--force"},
-            description = "Stop the agent even on the primary, which causes a failover")
+            description = "Stop the agent even on the primary, which causes a switchover")
     private boolean force;
 
     @Mixin
@@ -47,7 +47,7 @@ public final class DaemonStopCommand implements Verb {
         }
         if (!force && probe.isPrimary()) {
             throw CommandFailed.badConfig(service.name() + " manages the primary, so stopping it would cause a"
-                    + " failover: run pgbaton standby switchover first, or use --force");
+                    + " switchover: run pgbaton standby switchover first, or use --force");
         }
         if (options.isDryRun()) {
             options.printResult(session, "running", service, service.stopCommand(), Duration.ZERO);

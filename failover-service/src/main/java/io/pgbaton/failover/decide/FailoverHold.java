@@ -37,6 +37,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 ? situation.isMarked(reported) && situation.isDue(reported, timeout)
                 : situation.phaseLasted(timeout);
         return !timedOut
+                && !situation.of(situation.primary()).isStopping()
                 && !(situation.lease() instanceof LeaseStatus.Lapsed)
                 && situation.isReporting(situation.primary());
     }

@@ -13,6 +13,7 @@ import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.request.PlannedSwitchover;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
+import io.pgbaton.failover.decide.request.SwitchoverStart;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.LeaseTermsUpdate;
@@ -200,6 +201,9 @@ public final class WhileSteady {
             draft.clear(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
         }
         RequestDispatcher.process(situation, draft);
+        if (!draft.hasChange()) {
+            SwitchoverStart.beginIfPrimaryStops(situation, draft);
+        }
         if (!draft.hasChange()) {
             PlannedSwitchover.startIfDue(situation, draft);
         }

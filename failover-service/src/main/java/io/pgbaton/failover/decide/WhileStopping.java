@@ -3,6 +3,7 @@ package io.pgbaton.failover.decide;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.request.Poolers;
 import io.pgbaton.failover.decide.request.SwitchoverStart;
@@ -28,6 +29,9 @@ public final class WhileStopping {
     private static final Duration CHECKPOINT_GAP = Duration.ofSeconds(5);
     /// How long open transactions in a pooler have to finish. New transactions wait for the same time.
     private static final Duration POOLER_PAUSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /// A shutdown cannot be aborted, and the pooler on the primary's host may already have stopped.
+    private static final Duration POOLER_PAUSE_AT_SHUTDOWN = Duration.ofSeconds(1);
 
     private final Situation situation;
     private final Phase.Stopping stopping;
@@ -115,6 +119,9 @@ public final class WhileStopping {
             if (new Poolers(situation).exist()) {
                 SwitchoverEvents.step(draft, stopping.switchover(), "The poolers have paused their clients");
             }
+            SwitchoverStart.fence(situation, draft);
+        } else if (ElectionInitiator.isShutdown(stopping.switchover())
+                && situation.phaseLasted(POOLER_PAUSE_AT_SHUTDOWN)) {
             SwitchoverStart.fence(situation, draft);
         } else if (situation.phaseLasted(POOLER_PAUSE_TIMEOUT) && isWritable()) {
             abort(

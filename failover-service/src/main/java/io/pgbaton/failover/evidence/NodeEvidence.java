@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.DescriptionInterner;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -199,6 +200,20 @@ public record NodeEvidence(
         return trouble()
                 .filter(reason -> reason == Reason.RESTORE_IN_PROGRESS || reason == Reason.RESTORE_COMPLETE)
                 .isPresent();
+    }
+
+    /// The report of the agent process that sent the last heartbeat.
+    public Optional<AgentReport> agent() {
+        return description != null
+                        && latest != null
+                        && description.boot().equals(latest.heartbeat().beat().boot())
+                ? Optional.ofNullable(description.agent())
+                : Optional.empty();
+    }
+
+    /// Whether the agent has announced a clean shutdown.
+    public boolean isStopping() {
+        return agent().filter(AgentReport::stopping).isPresent();
     }
 
     public Optional<ParameterReport> parameters() {

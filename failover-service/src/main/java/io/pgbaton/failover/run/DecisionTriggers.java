@@ -71,6 +71,7 @@ final class DecisionTriggers {
                 && last.boot().equals(next.boot())
                 && last.profile().equals(next.profile())
                 && Objects.equals(last.pooler(), next.pooler())
+                && Objects.equals(last.agent(), next.agent())
                 && Objects.equals(last.parameters(), next.parameters());
     }
 

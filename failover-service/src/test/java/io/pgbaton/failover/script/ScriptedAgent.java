@@ -13,6 +13,7 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -76,6 +77,9 @@ public final class ScriptedAgent {
     /// Whether it manages a PgBouncer, which pauses for a switchover unless `poolerStuck` is set.
     public boolean pooler;
     public boolean poolerStuck;
+
+    /// Whether it has announced a clean shutdown.
+    public boolean stopping;
     private @Nullable RequestId held;
     /// The contents of its [ParameterReport].
     public int starts;
@@ -163,7 +167,16 @@ public final class ScriptedAgent {
                         pooler ? new NodeDescribed.Pooler(held) : null,
                         restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of()),
                         null,
-                        parameters()));
+                        parameters(),
+                        new AgentReport(
+                                500,
+                                stopping,
+                                false,
+                                false,
+                                view.members().stream()
+                                        .map(ClusterView.Member::node)
+                                        .toList(),
+                                0)));
     }
 
     private @Nullable ParameterReport parameters() {

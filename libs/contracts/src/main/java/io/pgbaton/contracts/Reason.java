@@ -75,6 +75,7 @@ public enum Reason {
     CLUSTER_REMOVED("an operator removed the cluster"),
     OPERATION_ADVANCED("an operation, such as a rolling restart, made progress"),
     REQUESTED_NODE_FAILED("the node that an operator selected could not be promoted"),
+    NODE_STOPPING("the node's agent or host was shut down cleanly"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

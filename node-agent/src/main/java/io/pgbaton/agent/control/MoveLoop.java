@@ -7,6 +7,7 @@ import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.Reconciler;
+import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.failover.CommitQuorum;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.failover.Fencing;
@@ -138,7 +139,8 @@ public final class MoveLoop {
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.expireOldRequests();
             catchUp.finishIfStreaming(server.observer().last());
-            Move move = Reconciler.next(situation());
+            Move next = Reconciler.next(situation());
+            Move move = cluster.leases().isStopping() ? ShutdownRules.restrict(next) : next;
             messages.log(move);
             if (!(move instanceof Move.Refuse)) {
                 requiredSettings.enforce();

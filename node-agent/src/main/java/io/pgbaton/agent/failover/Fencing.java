@@ -9,6 +9,7 @@ import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.wal.WalRecords;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
@@ -16,6 +17,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -169,13 +171,17 @@ public final class Fencing {
                         EventKind.NODE_FENCED,
                         Events.fenced(fence.term().toString(), cluster.leases().boot()),
                         Events.Content.succeeded(
-                                "Fenced and released term " + fence.term() + ": " + fence.why(),
-                                Map.of(
-                                        "fenced",
-                                        fence.term().toString(),
-                                        "how",
-                                        fence.how().name())));
+                                "Fenced and released term " + fence.term() + ": " + fence.why(), facts(fence)));
         server.observer().observe();
         return MoveResult.DONE;
+    }
+
+    private Map<String, String> facts(Move.Fence fence) {
+        Map<String, String> facts = new HashMap<>(
+                Map.of("fenced", fence.term().toString(), "how", fence.how().name()));
+        if (cluster.leases().isStopping()) {
+            facts.put("reason", Reason.NODE_STOPPING.name());
+        }
+        return facts;
     }
 }

@@ -12,6 +12,7 @@ import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -20,6 +21,7 @@ import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.WorkProgress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -45,6 +47,7 @@ public final class HeartbeatPublisher implements Runnable {
     private long lastDescribed;
     private volatile Heartbeat last;
     private @Nullable Heartbeat sent;
+    private @Nullable AgentReport describedAgent;
 
     /// The data sources of heartbeats and node descriptions.
     public record Sources(
@@ -58,6 +61,10 @@ public final class HeartbeatPublisher implements Runnable {
     public interface Details {
         /// Returns the result of probing the primary's agent.
         default Heartbeat.@Nullable Sight sight() {
+            return null;
+        }
+
+        default @Nullable AgentReport agent() {
             return null;
         }
 
@@ -135,7 +142,9 @@ public final class HeartbeatPublisher implements Runnable {
         last = heartbeat;
         lastBeat = System.nanoTime();
         reports.report(heartbeat);
-        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos()) {
+        AgentReport agent = sources.details().agent();
+        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos() || !Objects.equals(agent, describedAgent)) {
+            describedAgent = agent;
             lastDescribed = lastBeat;
             reports.report(described());
         }

@@ -58,6 +58,7 @@ final class NodeDescription {
                 details.pooler(),
                 details.condition(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),
-                details.parameters());
+                details.parameters(),
+                details.agent());
     }
 }

@@ -30,6 +30,7 @@ public final class LeaseState {
     private final Object writeLock = new Object();
     private volatile LeaseClock lease;
     private volatile Grants grants;
+    private volatile boolean stopping;
     private @Nullable LeaseRecord written;
     private final StoredFacts facts;
     private volatile BooleanSupplier active = () -> true;
@@ -106,6 +107,15 @@ public final class LeaseState {
     /// and no grants are given (rule D2).
     public void setActiveCheck(BooleanSupplier isActive) {
         active = isActive;
+    }
+
+    /// Records that the guard is about to stop the server and this agent.
+    public void announceStop() {
+        stopping = true;
+    }
+
+    public boolean isStopping() {
+        return stopping;
     }
 
     /// Applies Kafka's acknowledgement of a heartbeat (rule L1).

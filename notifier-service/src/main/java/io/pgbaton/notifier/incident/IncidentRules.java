@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.incident;
 
+import io.pgbaton.contracts.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// long it must stay cleared; a recurrence within that time reopens the same incident. Neither applies to urgent
 /// incidents.
 public record IncidentRules(Duration grace, Duration settle) {
+
+    /// How long a host that was shut down cleanly may take to reboot before people are notified.
+    private static final Duration REBOOT_TIME = Duration.ofMinutes(10);
 
     /// The classified event and the updated incident, which is empty if no incident changed.
     public record Step(Notice notice, Optional<Incident> incident) {}
@@ -123,13 +127,21 @@ public record IncidentRules(Duration grace, Duration settle) {
     /// Returns how long to delay notifying people, in case the change is transient.
     public Duration delay(Notice notice) {
         return switch (notice.transition()) {
-            case OPENS, UPDATES -> isUrgent(notice.key().what()) ? Duration.ZERO : grace;
+            case OPENS, UPDATES -> isUrgent(notice.key().what()) ? Duration.ZERO : graceOf(notice);
             case RESOLVES ->
                 notice.incident().isEmpty()
                         ? Duration.ZERO
                         : settlePeriod(notice.key().what());
             case ACKNOWLEDGES, ESCALATES, PASSES -> Duration.ZERO;
         };
+    }
+
+    private Duration graceOf(Notice notice) {
+        return Reason.NODE_STOPPING
+                        .name()
+                        .equals(notice.event().outcome().data().get("reason"))
+                ? grace.plus(REBOOT_TIME)
+                : grace;
     }
 
     private static boolean isUrgent(String what) {

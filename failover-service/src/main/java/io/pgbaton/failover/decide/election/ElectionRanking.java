@@ -108,7 +108,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
     private ElectionInitiator initiator() {
         boolean operator = freezing.cause() == Reason.SWITCHOVER_REQUESTED || ElectionInitiator.isEmergency(freezing);
         Phase.Switchover switchover = freezing.switchover();
-        return operator && switchover != null
+        return operator && switchover != null && !ElectionInitiator.isShutdown(switchover)
                 ? new ElectionInitiator.ByOperator(switchover.to())
                 : new ElectionInitiator.Automatic();
     }

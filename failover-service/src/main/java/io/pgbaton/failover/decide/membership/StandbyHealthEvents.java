@@ -1,6 +1,7 @@
 package io.pgbaton.failover.decide.membership;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -11,6 +12,7 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// Emits one event when a standby goes down and one when it recovers.
@@ -42,6 +44,7 @@ public final class StandbyHealthEvents {
             draft.mark(down);
             draft.emit(EventDraft.of(
                             EventKind.STANDBY_FAILURE, situation.name(node) + " is down: " + describeFailure(node))
+                    .with(situation.of(node).isStopping() ? Map.of("reason", Reason.NODE_STOPPING.name()) : Map.of())
                     .failed()
                     .about(node)
                     .withOccurrence(occurrence(node)));

@@ -1,6 +1,7 @@
 package io.pgbaton.contracts.report;
 
 import io.pgbaton.contracts.vitals.ServerVitals;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Reuses the unchanged parts of a node's previous description. Descriptions rarely change, so this reduces the
@@ -21,7 +22,8 @@ public final class DescriptionInterner {
                 next.pooler(),
                 next.condition(),
                 next.clock(),
-                next.parameters());
+                next.parameters(),
+                Objects.equals(next.agent(), last.agent()) ? last.agent() : next.agent());
     }
 
     private static @Nullable Readiness readiness(@Nullable Readiness next, @Nullable Readiness last) {

@@ -27,7 +27,8 @@ public record NodeDescribed(
         @Nullable Pooler pooler,
         @Nullable Condition condition,
         @Nullable Instant clock,
-        @Nullable ParameterReport parameters)
+        @Nullable ParameterReport parameters,
+        @Nullable AgentReport agent)
         implements Report {
 
     /// Rejects a node name that PostgreSQL would alter or treat as a wildcard (see [NodeName]).
@@ -73,6 +74,19 @@ public record NodeDescribed(
             @Nullable Condition condition,
             @Nullable Instant clock) {
         this(cluster, node, boot, profile, readiness, pooler, condition, clock, null);
+    }
+
+    public NodeDescribed(
+            ClusterId cluster,
+            NodeId node,
+            String boot,
+            NodeProfile profile,
+            @Nullable Readiness readiness,
+            @Nullable Pooler pooler,
+            @Nullable Condition condition,
+            @Nullable Instant clock,
+            @Nullable ParameterReport parameters) {
+        this(cluster, node, boot, profile, readiness, pooler, condition, clock, parameters, null);
     }
 
     /// Problems that the agent has detected. `trouble` and `details` describe a problem and its fix, or are null.

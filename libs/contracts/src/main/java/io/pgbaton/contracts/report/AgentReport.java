@@ -1,0 +1,25 @@
+package io.pgbaton.contracts.report;
+
+import io.pgbaton.contracts.id.NodeId;
+import java.util.List;
+
+/// The state of the agent itself. Agents that send no such report support neither cluster policies nor detaching.
+///
+/// @param heartbeatMillis the configured `heartbeat_interval`
+/// @param stopping the agent and its server are being shut down cleanly
+/// @param excused the primary may be running without this standby's grants (rule L13)
+/// @param detached the agent has stopped managing its server (rule C3)
+/// @param storedMembers the members of the view that the agent has stored (rule T1)
+/// @param closeCalls how often less than half of the lease remained in the last hour
+public record AgentReport(
+        long heartbeatMillis,
+        boolean stopping,
+        boolean excused,
+        boolean detached,
+        List<NodeId> storedMembers,
+        int closeCalls) {
+
+    public AgentReport {
+        storedMembers = storedMembers == null ? List.of() : List.copyOf(storedMembers);
+    }
+}

@@ -1,0 +1,74 @@
+package io.pgbaton.agent.control;
+
+import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.ShutdownRules;
+import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.credentials.AtomicFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Prepares the cluster for the shutdown of this node (rule F13). The guard creates `stop.request`. The agent renames
+/// it to `stop.accepted`, and deletes that file when the guard may stop the server.
+public final class ShutdownHandover implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandover.class);
+    private static final long IDLE_MILLIS = 250;
+    private static final long POLL_MILLIS = 20;
+
+    private final Path request;
+    private final Path accepted;
+    private final ClusterContext cluster;
+
+    public ShutdownHandover(Path stateDirectory, ClusterContext cluster) {
+        this.request = stateDirectory.resolve("stop.request");
+        this.accepted = stateDirectory.resolve("stop.accepted");
+        this.cluster = cluster;
+    }
+
+    @Override
+    public void run() {
+        while (!Files.exists(request)) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            Pause.millis(IDLE_MILLIS);
+        }
+        try {
+            AtomicFiles.move(request, accepted);
+            cluster.leases().announceStop();
+            cluster.heartbeats().publish();
+            if (cluster.leases().lease().begun()) {
+                awaitSwitchover();
+            }
+            Files.deleteIfExists(accepted);
+        } catch (IOException | StateFileException e) {
+            LOG.warn("Failed to prepare the cluster for this node's shutdown: {}", e.toString());
+        }
+    }
+
+    private record Stage(Phase phase, boolean leased) {}
+
+    private void awaitSwitchover() {
+        Stage before = null;
+        long since = 0;
+        while (!Thread.currentThread().isInterrupted()) {
+            DecisionLog log = cluster.decisions().log();
+            LeaseClock lease = cluster.leases().lease();
+            long now = cluster.leases().now();
+            Stage stage = new Stage(log.view().phase(), lease.begun());
+            since = stage.equals(before) ? since : now;
+            before = stage;
+            if (!ShutdownRules.awaitsSwitchover(log, lease, now, now - since)) {
+                return;
+            }
+            Pause.millis(POLL_MILLIS);
+        }
+    }
+}
