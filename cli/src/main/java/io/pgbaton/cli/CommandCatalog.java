@@ -44,6 +44,7 @@ import io.pgbaton.cli.notify.NotifySubscriptionsCommand;
 import io.pgbaton.cli.notify.NotifyTestCommand;
 import io.pgbaton.cli.notify.NotifyUnsubscribeCommand;
 import io.pgbaton.cli.operation.ClusterConfigCommand;
+import io.pgbaton.cli.operation.ClusterPolicyCommand;
 import io.pgbaton.cli.operation.ClusterRestartCommand;
 import io.pgbaton.cli.operation.FleetEvacuateCommand;
 import io.pgbaton.cli.operation.FleetRestartCommand;
@@ -111,6 +112,7 @@ final class CommandCatalog {
                 new Entry("matrix", ConnectivityCommand.Matrix::new),
                 new Entry("crosscheck", ConnectivityCommand.Crosscheck::new),
                 new Entry("config", ClusterConfigCommand::new),
+                new Entry("policy", ClusterPolicyCommand::new),
                 new Entry("restart", ClusterRestartCommand::new),
                 new Entry("label", ClusterLabelCommand::new),
                 new Entry("acknowledge", ClusterAcknowledgeCommand::new),

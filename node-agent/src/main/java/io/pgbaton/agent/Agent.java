@@ -53,6 +53,7 @@ import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.NodeDescribed;
 import java.io.IOException;
 import java.time.Clock;
@@ -114,7 +115,13 @@ final class Agent implements AutoCloseable {
         this.peers = new PeerHttp(config, tls);
         this.activeAgent = new ActiveAgentCheck(peers, decisions, leases, boot, this::describe);
         leases.setActiveCheck(activeAgent::isActive);
-        this.probes = new ServerProbes(prepared, state);
+        this.probes = new ServerProbes(
+                prepared,
+                state,
+                () -> leases.facts()
+                        .view()
+                        .map(view -> view.policy().overrides())
+                        .orElse(PolicyOverrides.NONE));
         this.server = probes.server();
         this.observer = server.observer();
         this.slots = new ReplicationSlots(server, decisions);

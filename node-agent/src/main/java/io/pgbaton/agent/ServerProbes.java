@@ -20,6 +20,9 @@ import io.pgbaton.agent.postgres.ServerStarter;
 import io.pgbaton.agent.postgres.StartSettings;
 import io.pgbaton.agent.settings.CertificateReload;
 import io.pgbaton.agent.state.StateDirectory;
+import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.policy.PolicySetting;
+import java.util.function.Supplier;
 
 /// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
 /// the others.
@@ -30,7 +33,7 @@ final class ServerProbes {
     private final ConninfoProbe conninfo;
     private final StartSettings startSettings;
 
-    ServerProbes(PreparedAgent prepared, StateDirectory state) {
+    ServerProbes(PreparedAgent prepared, StateDirectory state, Supplier<PolicyOverrides> policy) {
         AgentConfig config = prepared.config();
         DataDirectory directory = prepared.directory();
         PostgresPrograms programs = prepared.programs();
@@ -43,10 +46,20 @@ final class ServerProbes {
                 () -> files.configured("lc_messages"));
         LocalPostgres postgres =
                 new LocalPostgres(config, directory, processes, programs, startSettings.recording(starter));
-        Observer observer =
-                new Observer(directory, processes, postgres, config.timing().hang());
+        Observer observer = new Observer(
+                directory,
+                processes,
+                postgres,
+                () -> policy.get()
+                        .duration(PolicySetting.HANG_TIMEOUT)
+                        .orElse(config.timing().hang()));
         this.writes = new WriteProbe(
-                postgres, observer, directory.wal(), config.timing().write());
+                postgres,
+                observer,
+                directory.wal(),
+                () -> policy.get()
+                        .duration(PolicySetting.WRITE_TIMEOUT)
+                        .orElse(config.timing().write()));
         observer.watch(writes);
         this.conninfo = new ConninfoProbe(postgres, observer::last);
         this.server = new ServerContext(config, postgres, directory, observer, state);

@@ -13,6 +13,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.Place;
+import io.pgbaton.contracts.policy.EffectivePolicy;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
 import java.net.URLEncoder;
@@ -80,12 +81,19 @@ public final class FailoverClient {
     }
 
     public List<ClusterConfiguration> parameters(FleetSelector selector) {
+        return List.of(service.get("/api/v1/parameters" + query(selector), ClusterConfiguration[].class));
+    }
+
+    public List<EffectivePolicy> policies(FleetSelector selector) {
+        return List.of(service.get("/api/v1/policies" + query(selector), EffectivePolicy[].class));
+    }
+
+    private static String query(FleetSelector selector) {
         Place place = selector.place();
         String labels =
                 selector.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
-        String query = "?name=" + String.join(",", selector.patterns()) + parameter("labels", labels)
+        return "?name=" + String.join(",", selector.patterns()) + parameter("labels", labels)
                 + (place == null ? "" : parameter("location", place.location()) + parameter("host", place.host()));
-        return List.of(service.get("/api/v1/parameters" + query, ClusterConfiguration[].class));
     }
 
     private static String parameter(String name, @Nullable String value) {

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.failover.decide.election.MemberReports;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -27,7 +28,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
     private static final Duration FLAPPING_RESTART_TIMEOUT = Duration.ofSeconds(10);
 
     public static Optional<FailoverHold> of(Situation situation) {
-        return paused(situation).or(() -> recentFailover(situation));
+        return paused(situation).or(() -> restartInPlace(situation)).or(() -> recentFailover(situation));
     }
 
     /// Whether the primary's agent is restarting its server and has time left (rule F11).
@@ -56,6 +57,23 @@ public record FailoverHold(Reason reason, String details, String advice) {
 
     private static String end(ClusterPolicy.Pause pause) {
         return pause.until() == null ? "" : ", until " + pause.until();
+    }
+
+    /// Crash recovery is awaited for as long as it makes progress.
+    private static Optional<FailoverHold> restartInPlace(Situation situation) {
+        return situation
+                .managed()
+                .overrides()
+                .get(PolicySetting.ON_CRASH)
+                .filter("restart"::equals)
+                .filter(_ ->
+                        isRestartAwaited(situation, situation.rules().timeouts().promotion())
+                                || situation.isProgressing(situation.primary()))
+                .map(
+                        _ -> new FailoverHold(
+                                Reason.RESTART_IN_PLACE,
+                                "on_crash is restart",
+                                "a standby takes over if the restart fails; run `pgbaton standby promote` to fail over immediately"));
     }
 
     /// Limits flapping: whatever made one primary fail may make the next one fail too.

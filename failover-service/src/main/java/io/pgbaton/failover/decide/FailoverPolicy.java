@@ -1,10 +1,12 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationStatus;
+import io.pgbaton.contracts.policy.EffectivePolicy;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.RefusedAgents;
 import io.pgbaton.failover.decide.operation.OperationCoordinator;
@@ -17,6 +19,7 @@ import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.DecisionResult;
 import io.pgbaton.failover.decide.state.DecisionTime;
+import io.pgbaton.failover.decide.state.EffectiveRules;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.decide.state.Situation;
@@ -71,6 +74,10 @@ public final class FailoverPolicy {
         if (!draft.hasChange()) {
             RequestDispatcher.process(situation, draft);
         }
+    }
+
+    public EffectivePolicy describe(ClusterView view) {
+        return EffectiveRules.describe(rules, view);
     }
 
     /// Predicts what would happen if the member `node` failed now. Changes nothing.

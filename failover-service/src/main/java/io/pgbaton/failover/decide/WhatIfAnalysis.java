@@ -121,7 +121,7 @@ record WhatIfAnalysis(Situation live) {
         ClusterEvidence evidence = state.evidence().silentSince(node, last);
         return new Situation(
                 new ClusterState(state.view(), state.leaseHistory(), evidence, state.memory()),
-                situation.rules(),
+                situation.defaults(),
                 situation.now(),
                 situation.operations());
     }
@@ -154,7 +154,7 @@ record WhatIfAnalysis(Situation live) {
                 simulated.state().leaseHistory().entered(view, frozen, freezing.cause()),
                 promised(simulated, freezing),
                 memory);
-        Situation situation = new Situation(state, simulated.rules(), simulated.now(), simulated.operations());
+        Situation situation = new Situation(state, simulated.defaults(), simulated.now(), simulated.operations());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
         return Objects.requireNonNull(

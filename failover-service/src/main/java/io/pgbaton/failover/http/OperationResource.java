@@ -211,6 +211,31 @@ public class OperationResource {
             @QueryParam("labels") @Nullable String labels,
             @QueryParam("location") @Nullable String location,
             @QueryParam("host") @Nullable String host) {
+        return describeEach(
+                name,
+                labels,
+                location,
+                host,
+                view -> new ClusterConfiguration(
+                        view.cluster(), view.policy().managedState().parameters()));
+    }
+
+    @GET
+    @Path("/policies")
+    public Response policies(
+            @QueryParam("name") @DefaultValue("*") String name,
+            @QueryParam("labels") @Nullable String labels,
+            @QueryParam("location") @Nullable String location,
+            @QueryParam("host") @Nullable String host) {
+        return describeEach(name, labels, location, host, service.policy()::describe);
+    }
+
+    private Response describeEach(
+            String name,
+            @Nullable String labels,
+            @Nullable String location,
+            @Nullable String host,
+            Function<ClusterView, Object> description) {
         return withFleet(fleet -> {
             FleetSelector selector = new FleetSelector(
                     name,
@@ -218,10 +243,7 @@ public class OperationResource {
                     location == null && host == null ? null : new Place(location, host));
             return JsonResponses.json(
                     Response.Status.OK,
-                    select(fleet, selector).stream()
-                            .map(view -> new ClusterConfiguration(
-                                    view.cluster(), view.policy().managedState().parameters()))
-                            .toList());
+                    select(fleet, selector).stream().map(description).toList());
         });
     }
 

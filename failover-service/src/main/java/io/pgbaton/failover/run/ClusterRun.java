@@ -12,6 +12,7 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
+import io.pgbaton.failover.decide.state.EffectiveRules;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ServiceMemory;
@@ -113,6 +114,11 @@ final class ClusterRun {
         if (isChange) {
             timer.changed(now);
         }
+    }
+
+    /// Applies the cluster's policy to the service's configuration.
+    FailoverRules rules(FailoverRules defaults) {
+        return EffectiveRules.of(defaults, state);
     }
 
     ClusterTimer timer() {

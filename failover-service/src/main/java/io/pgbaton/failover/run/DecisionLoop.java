@@ -195,13 +195,13 @@ public final class DecisionLoop {
         }
         for (ClusterRun cluster : schedule.takeDue(now.moment(), DECISIONS_PER_TURN)) {
             DecisionTime lagging = now.withLag(ports.bus().lag(cluster.partition()));
-            if (isOwned(cluster) && !cluster.timer().postpone(rules, lagging)) {
+            if (isOwned(cluster) && !cluster.timer().postpone(cluster.rules(rules), lagging)) {
                 DecisionTime time = now.withLag(lagging.lag().plus(schedule.congestion()));
-                if (cluster.timer().isDue(rules, time)) {
+                if (cluster.timer().isDue(cluster.rules(rules), time)) {
                     decideSafely(cluster, time);
                 }
                 rewriteView(cluster, time);
-                cluster.timer().scheduleNext(rules, time);
+                cluster.timer().scheduleNext(cluster.rules(rules), time);
             }
         }
         barriers.values().forEach(barrier -> barrier.flush(now.moment()));
@@ -228,7 +228,7 @@ public final class DecisionLoop {
         }
         ownershipEpoch.ifPresent(number -> {
             partitions.put(partition, new PartitionTransactions(partition, number));
-            of(partition).forEach(cluster -> cluster.takenOver(rules, now));
+            of(partition).forEach(cluster -> cluster.takenOver(cluster.rules(rules), now));
         });
     }
 

@@ -64,7 +64,9 @@ public record ClusterReadiness(
     }
 
     /// Computes readiness from findings that the caller has already evaluated.
-    public static ClusterReadiness of(ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters settings) {
+    public static ClusterReadiness of(
+            ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters configured) {
+        FailoverParameters settings = configured.overriddenBy(now.view().policy());
         if (now.isStale()) {
             return new ClusterReadiness(0, deductions(findings), null, null);
         }

@@ -1,5 +1,9 @@
 package io.pgbaton.monitor.diagnose;
 
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.policy.PolicyDefaults;
+import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.policy.PolicySetting;
 import java.time.Duration;
 
 /// The failover service's settings that determine when it fails over automatically.
@@ -16,5 +20,22 @@ public record FailoverParameters(Duration lease, double drift, Duration minimumI
     /// Returns how long heartbeats must be missing before the primary's lease is considered expired (rule F1).
     long detectionMillis() {
         return Math.round((double) lease.toMillis() * (1 + drift));
+    }
+
+    /// Returns the settings in `policy`. This instance applies only to a view that an earlier release wrote.
+    FailoverParameters overriddenBy(ClusterPolicy policy) {
+        PolicyDefaults defaults = policy.defaults();
+        if (defaults == null) {
+            return this;
+        }
+        PolicyOverrides overrides = policy.overrides();
+        Duration interval = overrides
+                .duration(PolicySetting.MINIMUM_FAILOVER_INTERVAL)
+                .orElse(Duration.ofMillis(defaults.minimumIntervalMillis()));
+        return new FailoverParameters(
+                Duration.ofMillis(overrides.longestLeaseMillis(defaults.leaseMillis())),
+                defaults.drift(),
+                defaults.whenPrimaryGone() ? Duration.ZERO : interval,
+                overrides.maximumLag().orElse(defaults.maximumLagBytes()));
     }
 }

@@ -8,8 +8,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/// Reads the monitor's copy of the `pgbaton.failover` settings. The values must match those of the failover
-/// service.
+/// Reads the monitor's copy of the `pgbaton.failover` settings. They apply only until the failover service has
+/// written its own values to a cluster's view.
 final class FailoverSettings {
 
     private FailoverSettings() {}

@@ -196,6 +196,12 @@ public final class MoveLoop {
 
     private MoveSituation situation() {
         cluster.leases().applyGuardFence();
+        // A log that is still being read may show a policy that has long been replaced.
+        boolean caughtUp = cluster.decisions().isCaughtUp();
+        DecisionLog log = cluster.decisions().log();
+        if (caughtUp) {
+            cluster.leases().cover(log.view());
+        }
         Observation observation = server.observer().last();
         long detached = observation.state() == ServerState.STARTING
                 ? standbyMoves.startupWaitMillis()
@@ -203,7 +209,7 @@ public final class MoveLoop {
         MoveSituation.Upstream upstream = new MoveSituation.Upstream(
                 standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         return new MoveSituation(
-                cluster.decisions().log(),
+                log,
                 cluster.durable().current(),
                 new MoveSituation.Lease(
                         cluster.leases().lease(),
@@ -217,7 +223,7 @@ public final class MoveLoop {
                         observation.status() != null,
                         server.isRestoring()),
                 new MoveSituation.AgentHistory(
-                        cluster.decisions().isCaughtUp(),
+                        caughtUp,
                         server.state().isRebuildIncomplete(),
                         elections.answered(),
                         server.config().server().replication().cloneAllowed(),

@@ -16,6 +16,7 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ public final class RequiredSettings {
     private final SynchronizedStandbySlots synchronizedSlots;
     private @Nullable Role appliedFor;
     private Term appliedIn = Term.NONE;
+    private Map<String, String> appliedTimeouts = Map.of();
     private boolean delayed;
     private String lastWarning = "";
 
@@ -97,7 +99,9 @@ public final class RequiredSettings {
         boolean primary = observation.runsAs(Role.PRIMARY);
         // A primary that is promoted again has started with a standby's settings, possibly unobserved.
         Term term = cluster.durable().current().term();
-        if (appliedFor != observation.role() || (primary && !term.equals(appliedIn))) {
+        Map<String, String> timeouts = replicationSettings.standbyOnly();
+        if (appliedFor != observation.role()
+                || (primary ? !term.equals(appliedIn) : !timeouts.equals(appliedTimeouts))) {
             if (primary) {
                 applyToPrimary();
             } else {
@@ -105,6 +109,7 @@ public final class RequiredSettings {
             }
             appliedFor = observation.role();
             appliedIn = term;
+            appliedTimeouts = timeouts;
         }
         inheritedSettings.check(session);
         if (primary == view.isPrimary(server.config().node().id())) {

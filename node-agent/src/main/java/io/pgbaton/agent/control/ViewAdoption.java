@@ -97,7 +97,7 @@ final class ViewAdoption {
         String details =
                 "Reverted a manual change of synchronous_standby_names to '" + PrintableText.shortened(found, 200)
                         + "'. A failover can lose the commits made in between until the standbys have received them."
-                        + " To change synchronous replication, set pgbaton.failover.synchronous-mode.";
+                        + " To change synchronous replication, run `pgbaton cluster policy set`.";
         LOG.warn("{}", details);
         cluster.events()
                 .emit(

@@ -71,8 +71,14 @@ public final class ElectionResponder {
                     cluster.reports().report(FreezeAnswer.alive(cluster(), node(), election.term(), ago));
                     steps.defer(FreezeAnswer.Step.HEARING);
                     // The election needs this promise as soon as the grant has expired.
-                    return new MoveResult.Retry(
-                            Math.clamp(cluster.leases().rules().grantDuration() - ago, 1, RETRY_MILLIS));
+                    return new MoveResult.Retry(Math.clamp(
+                            Math.abs(cluster.leases()
+                                            .rules()
+                                            .under(cluster.decisions().log().view())
+                                            .grantDuration()
+                                    - ago),
+                            1,
+                            RETRY_MILLIS));
                 }
                 case FreezeReply.Ignore _ -> {
                     answered = move.asked();

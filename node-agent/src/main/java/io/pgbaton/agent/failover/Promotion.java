@@ -5,7 +5,6 @@ import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.Voters;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
@@ -197,10 +196,8 @@ public final class Promotion {
             prepareOnce(view);
             claimDeadline = nextClaimDeadline();
             cluster.durable().change(standing -> standing.promise(command.term()));
-            LeaseClock.Leadership leadership = new LeaseClock.Leadership(
-                    command.term(),
-                    view.version(),
-                    Voters.of(view, server.config().node().id()));
+            LeaseClock.Leadership leadership = LeaseClock.Leadership.of(
+                    command.term(), view, server.config().node().id());
             cluster.leases().change((lease, now) -> lease.lead(leadership, now));
         }
 

@@ -13,6 +13,7 @@ import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ public final class Observer {
     private final DataDirectory directory;
     private final ServerProcesses processes;
     private final StatusProbe probe;
-    private final Duration hangTimeout;
+    private final Supplier<Duration> hangTimeout;
     private final ProgressTracker progress;
     private final Object archiveLock = new Object();
     private volatile Observation last = Observation.NOTHING;
@@ -39,7 +40,8 @@ public final class Observer {
     private volatile @Nullable ArchiveBacklog archiveBacklog;
     private volatile @Nullable String promotionBlocker;
 
-    public Observer(DataDirectory directory, ServerProcesses processes, Postgres postgres, Duration hangTimeout) {
+    public Observer(
+            DataDirectory directory, ServerProcesses processes, Postgres postgres, Supplier<Duration> hangTimeout) {
         this.directory = directory;
         this.processes = processes;
         this.probe = new StatusProbe(postgres, hangTimeout);
@@ -209,8 +211,12 @@ public final class Observer {
     private Observation noResponse(String reason) {
         WriteProbe writeProbe = writes;
         Long since = unresponsiveSince;
-        boolean timedOut = since != null && System.nanoTime() - since >= hangTimeout.toNanos();
-        return timedOut && last.role() == Role.PRIMARY && writeProbe != null && writeProbe.hasWrittenWithin(hangTimeout)
+        boolean timedOut =
+                since != null && System.nanoTime() - since >= hangTimeout.get().toNanos();
+        return timedOut
+                        && last.role() == Role.PRIMARY
+                        && writeProbe != null
+                        && writeProbe.hasWrittenWithin(hangTimeout.get())
                 ? aliveButRejecting(new StatusProbe.Rejected(
                         "", "commits succeed, but new connections get no response: " + reason, false))
                 : unresponsive(reason);
@@ -254,7 +260,7 @@ public final class Observer {
         long now = System.nanoTime();
         Long since = unresponsiveSince == null ? Long.valueOf(now) : unresponsiveSince;
         unresponsiveSince = since;
-        boolean hung = now - since >= hangTimeout.toNanos() || last.state() == ServerState.HUNG;
+        boolean hung = now - since >= hangTimeout.get().toNanos() || last.state() == ServerState.HUNG;
         if (hung && last.state() != ServerState.HUNG) {
             LOG.error(
                     "PostgreSQL is hung: the postmaster is running but did not respond within the hang timeout: {}",

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Queries the server's status over a dedicated, persistent connection, with a timeout. Any response, including an
@@ -16,13 +17,15 @@ public final class StatusProbe implements AutoCloseable {
     private static final Duration PING_TIMEOUT = Duration.ofMillis(500);
 
     private final Postgres postgres;
-    private final Duration timeout;
+    private final Supplier<Duration> timeouts;
+    private Duration timeout;
     private @Nullable Connection connection;
     private @Nullable StatusQuery query;
 
-    StatusProbe(Postgres postgres, Duration timeout) {
+    StatusProbe(Postgres postgres, Supplier<Duration> timeouts) {
         this.postgres = postgres;
-        this.timeout = timeout;
+        this.timeouts = timeouts;
+        this.timeout = timeouts.get();
     }
 
     sealed interface Result {}
@@ -46,6 +49,10 @@ public final class StatusProbe implements AutoCloseable {
     record NoResponse(String reason) implements Result {}
 
     Result probe() {
+        if (!timeout.equals(timeouts.get())) {
+            timeout = timeouts.get();
+            close();
+        }
         StatusQuery open = query;
         if (open == null) {
             return reconnectAndProbe();

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,8 @@ public final class WriteProbe implements Runnable {
 
     private final Postgres postgres;
     private final Observer observer;
-    private final Duration timeout;
+    private final Supplier<Duration> timeouts;
+    private Duration timeout;
     private final DiskProbe disk;
     private @Nullable Connection connection;
     private @Nullable Lsn flushed;
@@ -49,10 +51,11 @@ public final class WriteProbe implements Runnable {
     private volatile Readiness.@Nullable Unconfirmed unconfirmed;
     private volatile long unconfirmedSince;
 
-    public WriteProbe(Postgres postgres, Observer observer, Path walDirectory, Duration timeout) {
+    public WriteProbe(Postgres postgres, Observer observer, Path walDirectory, Supplier<Duration> timeouts) {
         this.postgres = postgres;
         this.observer = observer;
-        this.timeout = timeout;
+        this.timeouts = timeouts;
+        this.timeout = timeouts.get();
         this.disk = new DiskProbe(walDirectory, Duration.ofMillis(INTERVAL_MILLIS));
     }
 
@@ -105,6 +108,10 @@ public final class WriteProbe implements Runnable {
     }
 
     private void check() {
+        if (!timeout.equals(timeouts.get())) {
+            timeout = timeouts.get();
+            close();
+        }
         Connection open = connection;
         try {
             if (open == null) {

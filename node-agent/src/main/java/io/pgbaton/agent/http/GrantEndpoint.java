@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -55,13 +56,17 @@ final class GrantEndpoint {
         if (grantRequest.position() != null) {
             leases.facts().notePosition(grantRequest.position());
         }
-        Grants.Response result =
-                leases.grant(new Grants.Request(grantRequest.term(), grantRequest.view(), grantRequest.from()));
+        Grants.Response result = leases.grant(new Grants.Request(
+                grantRequest.term(),
+                grantRequest.view(),
+                grantRequest.from(),
+                Objects.requireNonNullElse(grantRequest.leaseMillis(), 0L)));
         GrantMessage.Response response = new GrantMessage.Response(
                 result.granted(),
                 result.promised(),
                 result.reason(),
-                result.granted() && votesFor.test(grantRequest.term()));
+                result.granted() && votesFor.test(grantRequest.term()),
+                grantRequest.leaseMillis());
         String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
         return WebResponse.json(200, response)
                 .withHeaders(

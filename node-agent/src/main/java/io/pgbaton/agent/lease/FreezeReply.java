@@ -35,13 +35,17 @@ public sealed interface FreezeReply {
         if (granted.isPresent()) {
             return new Alive(granted.get());
         }
-        if (receivedMillisAgo != null
-                && receivedMillisAgo < leases.ownLease().rules().receiverSilence()) {
+        if (receivedMillisAgo != null && receivedMillisAgo < leases.rules().receiverSilence()) {
             return new Alive(receivedMillisAgo);
         }
         return new Promise();
     }
 
-    /// The grants that this node has given, and its own lease.
-    record LeaseContext(Grants grants, LeaseClock ownLease) {}
+    /// The grants that this node has given, its own lease, and the rules of the cluster's policy.
+    record LeaseContext(Grants grants, LeaseClock ownLease, LeaseRules rules) {
+
+        public LeaseContext(Grants grants, LeaseClock ownLease) {
+            this(grants, ownLease, ownLease.rules());
+        }
+    }
 }

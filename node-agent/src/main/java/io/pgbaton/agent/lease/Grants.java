@@ -1,5 +1,6 @@
 package io.pgbaton.agent.lease;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
@@ -17,7 +18,13 @@ public record Grants(long receivedAt, long until) {
     }
 
     /// A request by the primary `from` for a grant of `term`, under view version `view`.
-    public record Request(Term term, long view, NodeId from) {}
+    /// `length` is the primary's lease, or zero for the configured one.
+    public record Request(Term term, long view, NodeId from, long length) {
+
+        public Request(Term term, long view, NodeId from) {
+            this(term, view, from, 0);
+        }
+    }
 
     /// The response. `updated` must be stored *before* the response is sent. `promised` is the follower's promised
     /// term.
@@ -36,12 +43,18 @@ public record Grants(long receivedAt, long until) {
         if (leads) {
             return refused(state, "this node is itself the primary in term " + state.term());
         }
-        Grants next = new Grants(now, Math.max(until, now + rules.grantDuration()));
+        LeaseRules requested = request.length() == 0 ? rules : rules.withLength(request.length());
+        Grants next = new Grants(now, Math.max(until, now + requested.grantDuration()));
         return new Response(next, true, state.promised(), null);
     }
 
     private Response refused(NodeState state, String reason) {
         return new Response(this, false, state.promised(), reason);
+    }
+
+    /// Extends the grant that was assumed at `startedAt` to the longest lease of `view` (rule L11).
+    public Grants coveringStart(long startedAt, LeaseRules rules, ClusterView view) {
+        return new Grants(receivedAt, Math.max(until, startedAt + rules.longestGrant(view)));
     }
 
     /// Whether the last grant has not expired.

@@ -3,6 +3,7 @@ package io.pgbaton.agent.lease;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class LeaseClock {
     /// The value of a deadline that was never set.
     public static final long NEVER = 0;
 
+    private final LeaseRules configured;
     private final LeaseRules rules;
     private final Leadership leadership;
     private final boolean begun;
@@ -36,8 +38,12 @@ public final class LeaseClock {
     private final Map<String, Long> claims;
     private final ReceivedGrants granted;
 
-    /// The term in which the node is primary, the view version that it has adopted, and the voters of that view.
-    public record Leadership(Term term, long view, Voters voters) {
+    /// The term in which the node is primary, the view version that it has adopted, and that view's voters and policy.
+    public record Leadership(Term term, long view, Voters voters, PolicyOverrides policy) {
+
+        public Leadership(Term term, long view, Voters voters) {
+            this(term, view, voters, PolicyOverrides.NONE);
+        }
 
         /// Creates an instance without a grace period.
         public Leadership(Term term, long view, Set<NodeId> standbys) {
@@ -45,22 +51,35 @@ public final class LeaseClock {
         }
 
         public static Leadership of(ClusterView view, NodeId self) {
-            return new Leadership(view.term(), view.version(), Voters.of(view, self));
+            return of(view.term(), view, self);
+        }
+
+        public static Leadership of(Term term, ClusterView view, NodeId self) {
+            return new Leadership(
+                    term, view.version(), Voters.of(view, self), view.policy().overrides());
         }
     }
 
     /// The term and send time of a heartbeat in flight.
     public record SentHeartbeat(Term term, long sentAt) {}
 
-    /// A grant request in flight to one follower (rule L2).
-    public record SentGrantRequest(NodeId from, Term term, long sentAt) {}
+    /// A grant request in flight to one follower (rule L2). `length` is the lease that the follower has
+    /// confirmed, or zero for the configured one.
+    public record SentGrantRequest(NodeId from, Term term, long sentAt, long length) {
+
+        public SentGrantRequest(NodeId from, Term term, long sentAt) {
+            this(from, term, sentAt, 0);
+        }
+    }
 
     private LeaseClock(
+            LeaseRules configured,
             LeaseRules rules,
             Leadership leadership,
             Deadlines deadlines,
             Map<String, Long> claims,
             ReceivedGrants granted) {
+        this.configured = configured;
         this.rules = rules;
         this.leadership = leadership;
         this.begun = deadlines.begun();
@@ -79,15 +98,24 @@ public final class LeaseClock {
     /// Returns the state of a node that neither holds nor seeks a lease.
     public static LeaseClock none(LeaseRules rules) {
         return new LeaseClock(
-                rules, new Leadership(Term.NONE, 0, Voters.NONE), Deadlines.NOTHING, Map.of(), ReceivedGrants.NONE);
+                rules,
+                rules,
+                new Leadership(Term.NONE, 0, Voters.NONE),
+                Deadlines.NOTHING,
+                Map.of(),
+                ReceivedGrants.NONE);
     }
 
     /// Resumes with the deadlines of `stored` (rule L7). Requests in flight are forgotten, and the view is adopted
     /// again from the decision log.
     public static LeaseClock resumed(LeaseRules rules, LeaseRecord stored) {
         Deadlines deadlines = new Deadlines(true, stored.bus(), stored.peer(), stored.extended());
+        // The guard's margin is a tenth of the shortest length that the lease has had.
+        LeaseRules active = stored.length() == 0
+                ? rules
+                : rules.withLength(10 * stored.killBefore()).withLength(stored.length());
         return new LeaseClock(
-                rules, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
+                rules, active, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
     }
 
     /// Switches to `next` after a promotion (rule F7), a newer term for the same primary (rule F10) or a newer view
@@ -105,18 +133,26 @@ public final class LeaseClock {
     ///
     /// *Newer term, no valid lease.* The node becomes a candidate and must claim.
     public LeaseClock lead(Leadership next, long now) {
+        LeaseRules active = rules.withLength(next.policy().leaseMillis(configured.length()));
         if (next.term().isAbove(leadership.term())) {
             Deadlines kept = isValid(now) ? deadlines() : Deadlines.NOTHING;
             return new LeaseClock(
-                    rules, next, kept, Map.of(), isValid(now) ? granted.retaining(next.voters()) : ReceivedGrants.NONE);
+                    configured,
+                    active,
+                    next,
+                    kept,
+                    Map.of(),
+                    isValid(now) ? granted.retaining(next.voters()) : ReceivedGrants.NONE);
         }
         boolean newer = next.term().equals(leadership.term()) && next.view() > leadership.view();
-        return newer ? new LeaseClock(rules, next, deadlines(), claims, granted.retaining(next.voters())) : this;
+        return newer
+                ? new LeaseClock(configured, active, next, deadlines(), claims, granted.retaining(next.voters()))
+                : this;
     }
 
     /// Ends the lease after a fence (rules L3, L4). Responses still in flight have no effect.
     public LeaseClock ended() {
-        return none(rules);
+        return none(configured);
     }
 
     /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
@@ -131,7 +167,7 @@ public final class LeaseClock {
         // Older claims cannot start a lease.
         all.values().removeIf(sent -> sentAt - sent >= rules.length());
         all.put(nonce, sentAt);
-        return new LeaseClock(rules, leadership, deadlines(), all, granted);
+        return new LeaseClock(configured, rules, leadership, deadlines(), all, granted);
     }
 
     /// Applies this node's claim when it is read back (rule L1c). `valid` means that at that point the decision log
@@ -146,7 +182,7 @@ public final class LeaseClock {
         others.remove(nonce);
         boolean begins = valid && now < sentAt + rules.length() && (!begun || isValid(now));
         Deadlines next = begins ? new Deadlines(true, later(kafka, sentAt), peer, extended) : deadlines();
-        return new LeaseClock(rules, leadership, next, begins ? Map.of() : others, granted);
+        return new LeaseClock(configured, rules, leadership, next, begins ? Map.of() : others, granted);
     }
 
     /// Applies a follower's grant (rule L2). The peer route is valid until L after the earliest of the followers'
@@ -160,16 +196,22 @@ public final class LeaseClock {
         if (!request.term().equals(leadership.term()) || !voters.all().contains(request.from()) || !isValid(now)) {
             return this;
         }
-        ReceivedGrants all = granted.with(request.from(), request.sentAt(), vote);
-        long full = voters.unanimousSince(all.granted())
-                .map(since -> later(peer, since))
+        long length = Math.min(rules.length(), request.length() == 0 ? configured.length() : request.length());
+        ReceivedGrants all = granted.with(request.from(), request.sentAt() + length, vote);
+        long full = voters.unanimousUntil(all.granted())
+                .map(until -> Math.max(peer, until))
                 .orElse(peer);
         long limit = Math.max(kafka, full) + voters.graceMillis();
-        long majority = voters.majoritySince(all.votes())
-                .map(since -> Math.min(since + rules.length(), limit))
+        long majority = voters.majorityUntil(all.votes())
+                .map(until -> Math.min(until, limit))
                 .orElse(NEVER);
         return new LeaseClock(
-                rules, leadership, new Deadlines(begun, kafka, full, Math.max(extended, majority)), claims, all);
+                configured,
+                rules,
+                leadership,
+                new Deadlines(begun, kafka, full, Math.max(extended, majority)),
+                claims,
+                all);
     }
 
     /// Extends a standalone primary's lease without grants (rule L9). `from` is the current time, rounded down.
@@ -188,7 +230,7 @@ public final class LeaseClock {
     }
 
     private LeaseClock deadlines(Deadlines next) {
-        return new LeaseClock(rules, leadership, next, claims, granted);
+        return new LeaseClock(configured, rules, leadership, next, claims, granted);
     }
 
     public LeaseRules rules() {
@@ -283,7 +325,15 @@ public final class LeaseClock {
             throw new IllegalStateException("a lease that has not begun has no record");
         }
         return new LeaseRecord(
-                boot, leadership.term(), kafka, peer, rules.killBefore(), dataDirectory, extended, leadership.view());
+                boot,
+                leadership.term(),
+                kafka,
+                peer,
+                rules.killBefore(),
+                dataDirectory,
+                extended,
+                leadership.view(),
+                rules.equals(configured) ? 0 : rules.length());
     }
 
     @Override
@@ -293,23 +343,23 @@ public final class LeaseClock {
                 : "none";
     }
 
-    /// The send time of the latest request that each voter has granted. `votes` are the grants that also count
+    /// The expiry of each voter's latest grant. `votes` are the grants that also count
     /// towards a majority (rule L8).
     private record ReceivedGrants(Map<NodeId, Long> granted, Map<NodeId, Long> votes) {
 
         static final ReceivedGrants NONE = new ReceivedGrants(Map.of(), Map.of());
 
-        ReceivedGrants with(NodeId voter, long sentAt, boolean vote) {
-            return new ReceivedGrants(merged(granted, voter, sentAt), vote ? merged(votes, voter, sentAt) : votes);
+        ReceivedGrants with(NodeId voter, long until, boolean vote) {
+            return new ReceivedGrants(merged(granted, voter, until), vote ? merged(votes, voter, until) : votes);
         }
 
         ReceivedGrants retaining(Voters voters) {
             return new ReceivedGrants(retained(granted, voters), retained(votes, voters));
         }
 
-        private static Map<NodeId, Long> merged(Map<NodeId, Long> times, NodeId voter, long sentAt) {
+        private static Map<NodeId, Long> merged(Map<NodeId, Long> times, NodeId voter, long until) {
             Map<NodeId, Long> all = new HashMap<>(times);
-            all.merge(voter, sentAt, Math::max);
+            all.merge(voter, until, Math::max);
             return Map.copyOf(all);
         }
 

@@ -11,16 +11,25 @@ import java.util.Optional;
 ///
 /// `extended` is the deadline of rules L8 and L9. The guard reads only `bus` and `peer`, so the file's `peer` is
 /// the later of this record's `peer` and `extended`, and `full_peer` is this record's `peer`. `view` is the version
-/// that the agent had adopted; a restarted agent never uses an older one (rule M1).
+/// that the agent had adopted; a restarted agent never uses an older one (rule M1). `length` is the lease of the
+/// cluster's policy, or zero for the configured one.
 public record LeaseRecord(
-        String boot, Term term, long bus, long peer, long killBefore, String dataDirectory, long extended, long view) {
+        String boot,
+        Term term,
+        long bus,
+        long peer,
+        long killBefore,
+        String dataDirectory,
+        long extended,
+        long view,
+        long length) {
 
     public LeaseRecord {
         extended = extended > peer ? extended : LeaseClock.NEVER;
     }
 
     public LeaseRecord(String boot, Term term, long bus, long peer, long killBefore, String dataDirectory) {
-        this(boot, term, bus, peer, killBefore, dataDirectory, LeaseClock.NEVER, 0);
+        this(boot, term, bus, peer, killBefore, dataDirectory, LeaseClock.NEVER, 0, 0);
     }
 
     public long until() {
@@ -43,7 +52,8 @@ public record LeaseRecord(
     public String format() {
         return "boot=" + boot + "\nterm=" + term + "\nbus=" + bus + "\npeer=" + Math.max(peer, extended)
                 + "\nkill_before=" + killBefore + "\ndata_directory=" + dataDirectory + "\n"
-                + (extended > peer ? "full_peer=" + peer + "\n" : "") + (view > 0 ? "view=" + view + "\n" : "");
+                + (extended > peer ? "full_peer=" + peer + "\n" : "") + (length > 0 ? "length=" + length + "\n" : "")
+                + (view > 0 ? "view=" + view + "\n" : "");
     }
 
     /// Parses a lease file. Returns empty for incomplete content, which proves no lease.
@@ -62,7 +72,8 @@ public record LeaseRecord(
                     Long.parseLong(required(values, "kill_before")),
                     required(values, "data_directory"),
                     Long.parseLong(required(values, "peer")),
-                    Long.parseLong(values.getOrDefault("view", "0"))));
+                    Long.parseLong(values.getOrDefault("view", "0")),
+                    Long.parseLong(values.getOrDefault("length", "0"))));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.lease;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import java.time.Duration;
 
 /// The timing parameters of a lease, in milliseconds. They are the same for the whole cluster.
@@ -31,6 +32,32 @@ public record LeaseRules(long length, long heartbeat, double drift, long actBefo
         long length = lease.toMillis();
         long kill = Math.max(MIN_KILL_BEFORE, length / 10);
         return new LeaseRules(length, heartbeat.toMillis(), drift, Math.max(2 * kill, length / 5), kill);
+    }
+
+    /// Returns these rules for a lease of another length (rule L11). The margins never grow, because they could
+    /// exceed the time that remains of a running lease.
+    public LeaseRules withLength(long millis) {
+        if (millis == length) {
+            return this;
+        }
+        LeaseRules scaled = of(Duration.ofMillis(millis), Duration.ofMillis(heartbeat), drift);
+        return new LeaseRules(
+                millis,
+                heartbeat,
+                drift,
+                Math.min(actBefore, scaled.actBefore),
+                Math.min(killBefore, scaled.killBefore));
+    }
+
+    /// Returns the rules for the lease that the policy of `view` specifies.
+    public LeaseRules under(ClusterView view) {
+        return withLength(view.policy().overrides().leaseMillis(length));
+    }
+
+    /// Returns how long a grant of an earlier agent process can bind this node under `view` (rules L7, L11).
+    public long longestGrant(ClusterView view) {
+        return withLength(Math.max(length, view.policy().overrides().longestLeaseMillis(length)))
+                .grantDuration();
     }
 
     /// Returns how long a grant binds the follower (rule L2): `L(1 + ρ)`, rounded up.

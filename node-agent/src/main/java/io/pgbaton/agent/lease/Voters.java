@@ -49,16 +49,15 @@ public record Voters(Set<NodeId> standbys, Set<NodeId> witnesses, long graceMill
         return all;
     }
 
-    /// The time since which every standby has granted. `granted` holds the send time of each node's latest granted
-    /// request.
-    Optional<Long> unanimousSince(Map<NodeId, Long> granted) {
+    /// The time until which every standby has granted. `granted` holds the expiry of each node's latest grant.
+    Optional<Long> unanimousUntil(Map<NodeId, Long> granted) {
         return granted.keySet().containsAll(standbys)
                 ? standbys.stream().map(granted::get).min(Comparator.naturalOrder())
                 : Optional.empty();
     }
 
-    /// The time since which a majority has voted, counting the primary itself.
-    Optional<Long> majoritySince(Map<NodeId, Long> votes) {
+    /// The time until which a majority has voted, counting the primary itself.
+    Optional<Long> majorityUntil(Map<NodeId, Long> votes) {
         int needed = (standbys.size() + witnesses.size() + 1) / 2;
         return graceMillis == 0 || needed == 0
                 ? Optional.empty()

@@ -24,7 +24,7 @@ public final class ActiveAgentCheck implements Runnable {
     private final LeaseState leases;
     private final String boot;
     private final Runnable onChange;
-    private final Duration grantDuration;
+
     private boolean reached;
     private long reachedSince;
     private volatile boolean takeoverAllowed;
@@ -37,7 +37,6 @@ public final class ActiveAgentCheck implements Runnable {
         this.leases = leases;
         this.boot = boot;
         this.onChange = onChange;
-        this.grantDuration = Duration.ofMillis(leases.rules().grantDuration());
     }
 
     /// Whether the view registers this agent. Uses the stored view until one has been read from the decision log.
@@ -69,7 +68,9 @@ public final class ActiveAgentCheck implements Runnable {
             reachedSince = time;
         }
         reached = reachable;
-        takeoverAllowed = reachable && time - reachedSince >= grantDuration.toNanos();
+        takeoverAllowed = reachable
+                && (time - reachedSince) / 1_000_000
+                        >= leases.rules().longestGrant(decisions.log().view());
     }
 
     private record NodeResponse(NodeDescribed described) {}

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -152,7 +153,8 @@ public final class GrantClient implements Runnable {
                 UUID.randomUUID().toString(),
                 boot,
                 sequence.incrementAndGet(),
-                leases.facts().position());
+                leases.facts().position(),
+                leases.lease().rules().length());
         String body = new String(JsonCodec.write(request), StandardCharsets.UTF_8);
         ClusterSecret secret = config.local().secret();
         Optional<String> signature =
@@ -181,7 +183,9 @@ public final class GrantClient implements Runnable {
         if (!grant.granted()) {
             return "refused: " + grant.why() + " (promised term " + grant.promised() + ")";
         }
-        leases.change((lease, now) -> lease.granted(sent, Boolean.TRUE.equals(grant.vote()), now));
+        LeaseClock.SentGrantRequest confirmed = new LeaseClock.SentGrantRequest(
+                sent.from(), sent.term(), sent.sentAt(), Objects.requireNonNullElse(grant.leaseMillis(), 0L));
+        leases.change((lease, now) -> lease.granted(confirmed, Boolean.TRUE.equals(grant.vote()), now));
         return "";
     }
 

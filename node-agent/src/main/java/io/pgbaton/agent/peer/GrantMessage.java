@@ -1,9 +1,12 @@
 package io.pgbaton.agent.peer;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,7 @@ public final class GrantMessage {
     /// omitted
     ///   by older agents
     /// @param position the end of the primary's WAL (rule F5b)
+    /// @param leaseMillis how long the grant must last (rule L11); omitted by older agents
     public record Request(
             ClusterId cluster,
             Term term,
@@ -32,16 +36,41 @@ public final class GrantMessage {
             @Nullable String nonce,
             @Nullable String boot,
             long number,
-            @Nullable PrimaryPosition position) {}
+            @Nullable PrimaryPosition position,
+            @Nullable Long leaseMillis) {
+
+        @JsonCreator
+        public Request {
+            if (leaseMillis != null
+                    && (leaseMillis < LeaseRules.MIN_LENGTH.toMillis()
+                            || leaseMillis > PolicySetting.MAX_TIMEOUT.toMillis())) {
+                throw new IllegalArgumentException("leaseMillis is out of range");
+            }
+        }
+
+        public Request(
+                ClusterId cluster,
+                Term term,
+                long view,
+                NodeId from,
+                @Nullable String nonce,
+                @Nullable String boot,
+                long number,
+                @Nullable PrimaryPosition position) {
+            this(cluster, term, view, from, nonce, boot, number, position, null);
+        }
+    }
 
     /// A grant response. Its signature covers the path, the request body and the response body.
     ///
     /// @param promised the follower's highest promised term
     /// @param vote whether the grant also counts toward a majority (rule L8); omitted by older agents
+    /// @param leaseMillis the requested length; omitted by older agents, which grant the configured lease
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Response(
             boolean granted,
             Term promised,
             @Nullable String why,
-            @Nullable Boolean vote) {}
+            @Nullable Boolean vote,
+            @Nullable Long leaseMillis) {}
 }

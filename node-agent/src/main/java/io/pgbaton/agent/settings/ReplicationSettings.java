@@ -106,7 +106,10 @@ public final class ReplicationSettings {
                 "wal_retrieve_retry_interval",
                 "250ms",
                 "wal_receiver_timeout",
-                config.timing().lease().toMillis() + "ms");
+                view.get()
+                                .policy()
+                                .overrides()
+                                .leaseMillis(config.timing().lease().toMillis()) + "ms");
     }
 
     /// Returns the apply delay for a streaming server. The setting persists across restarts.

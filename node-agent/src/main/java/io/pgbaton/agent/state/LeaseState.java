@@ -10,6 +10,7 @@ import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.LeaseStore;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -24,12 +25,14 @@ public final class LeaseState {
 
     private final LeaseRules rules;
     private final Host host;
+    private final long startedAt;
     private final DurableNodeState durable;
     private final WakeUp newTerm = new WakeUp();
     private final Object promiseLock = new Object();
     private final Object writeLock = new Object();
     private volatile LeaseClock lease;
     private volatile Grants grants;
+    private volatile LeaseRules policyRules;
     private volatile boolean stopping;
     private @Nullable LeaseRecord written;
     private final StoredFacts facts;
@@ -40,11 +43,13 @@ public final class LeaseState {
 
     public LeaseState(LeaseRules rules, Host host, DurableNodeState durable) {
         this.rules = rules;
+        this.policyRules = rules;
         this.host = host;
         this.durable = durable;
         this.facts = new StoredFacts(host.store());
         this.lease = LeaseClock.none(rules);
-        this.grants = Grants.atStart(rules, host.clock().ceiling());
+        this.startedAt = host.clock().ceiling();
+        this.grants = Grants.atStart(rules, startedAt);
         applyGuardFence();
     }
 
@@ -118,6 +123,14 @@ public final class LeaseState {
         return stopping;
     }
 
+    /// Called before the node acts on `view`, whose policy may extend the grant that was assumed at startup (rule L11).
+    public void cover(ClusterView view) {
+        synchronized (promiseLock) {
+            grants = grants.coveringStart(startedAt, rules, view);
+            policyRules = rules.under(view);
+        }
+    }
+
     /// Applies Kafka's acknowledgement of a heartbeat (rule L1).
     public void acknowledged(LeaseClock.SentHeartbeat heartbeat) {
         if (active.getAsBoolean()) {
@@ -135,7 +148,7 @@ public final class LeaseState {
 
     /// Returns the maximum time until the next heartbeat, in milliseconds (rule L10).
     public long heartbeatInterval(Heartbeat.Server server) {
-        return new HeartbeatPace(rules).interval(server, grants, now());
+        return new HeartbeatPace(policyRules).interval(server, grants, now());
     }
 
     /// Whether a grant that this node gave is still active.
@@ -187,7 +200,7 @@ public final class LeaseState {
     /// Responds to a freeze (rules F3, F4). A promise is on disk when this returns.
     public FreezeReply reply(Decision.Freeze freeze, @Nullable Long receivedMillisAgo) {
         synchronized (promiseLock) {
-            FreezeReply.LeaseContext context = new FreezeReply.LeaseContext(grants, lease);
+            FreezeReply.LeaseContext context = new FreezeReply.LeaseContext(grants, lease, policyRules);
             FreezeReply reply = FreezeReply.to(freeze, durable.current(), context, receivedMillisAgo, now());
             if (reply instanceof FreezeReply.Promise) {
                 durable.change(state -> state.promise(freeze.term()));

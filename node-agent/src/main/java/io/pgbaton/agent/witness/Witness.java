@@ -165,6 +165,7 @@ public final class Witness implements AutoCloseable {
     /// Returns false while the last grant is still valid (rule F3). The position is sent first, so that the
     /// failover service has it when it counts the promise.
     private boolean answer(Decision.Freeze election) {
+        leases.cover(decisions.log().view());
         if (leases.reply(election, null) instanceof FreezeReply.Alive) {
             return false;
         }

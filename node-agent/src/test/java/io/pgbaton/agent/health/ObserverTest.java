@@ -36,8 +36,8 @@ class ObserverTest {
                     data.resolve("postmaster.pid"),
                     "%d\n%s\n0\n5432\n\n127.0.0.1\n0 0\n%s\n".formatted(postmaster.pid(), data, status));
             DataDirectory directory = new DataDirectory(data);
-            Observer observer =
-                    new Observer(directory, new ServerProcesses(directory), refusingAndAlive(), Duration.ofMinutes(1));
+            Observer observer = new Observer(
+                    directory, new ServerProcesses(directory), refusingAndAlive(), () -> Duration.ofMinutes(1));
 
             assertThat(observer.observe().state()).isEqualTo(state);
             assertThat(observer.refusal().isPresent()).isEqualTo(turnedAway);

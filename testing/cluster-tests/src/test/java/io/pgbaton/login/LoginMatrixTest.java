@@ -73,6 +73,7 @@ class LoginMatrixTest {
                             get("/api/v1/operations", "LAAAAAA"),
                             get("/api/v1/operations/x1", "LAAAAAA"),
                             get("/api/v1/parameters", "LAAAAAA"),
+                            get("/api/v1/policies", "LAAAAAA"),
                             post("/api/v1/operations", "LRAARAA"),
                             post("/api/v1/operations/x1/signals", "LRAARAA"),
                             get("/api/v1/credentials/trust", "AAAAAAA"),

@@ -27,7 +27,9 @@ public sealed interface ElectionInitiator {
 
     /// Whether a hold on automatic failover lets this election choose only the view's primary (rule F11).
     static boolean isResumption(Phase.Freezing freezing) {
-        return freezing.cause() == Reason.FAILED_OVER_LATELY || freezing.cause() == Reason.PAUSED;
+        return freezing.cause() == Reason.FAILED_OVER_LATELY
+                || freezing.cause() == Reason.PAUSED
+                || freezing.cause() == Reason.RESTART_IN_PLACE;
     }
 
     /// Identifies the switchover away from a primary that is shutting down, which no operator has requested.

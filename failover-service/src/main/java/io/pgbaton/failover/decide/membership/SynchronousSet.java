@@ -18,8 +18,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Maintains the set of synchronous standbys (rule F5). The set changes in the view first and on the primary
@@ -39,8 +41,7 @@ public final class SynchronousSet {
     public SynchronousSet(Situation situation, DecisionBuilder draft) {
         this.situation = situation;
         this.draft = draft;
-        this.rule =
-                situation.rules().options().synchronous().of(situation.view().cluster());
+        this.rule = situation.synchronousRule();
         this.current = situation.view().policy().commitsWaitFor();
     }
 
@@ -70,8 +71,7 @@ public final class SynchronousSet {
 
     /// Whether strict mode would have too few synchronous standbys without this node.
     public static boolean isIndispensable(Situation situation, NodeId node) {
-        SynchronousRules.Rule rule =
-                situation.rules().options().synchronous().of(situation.view().cluster());
+        SynchronousRules.Rule rule = situation.synchronousRule();
         boolean waitsForIt = situation.view().policy().commitsWaitFor().stream().anyMatch(set -> set.has(node));
         long others = situation.view().members().stream()
                 .filter(member -> !member.node().equals(node))
@@ -93,19 +93,35 @@ public final class SynchronousSet {
             if (!active) {
                 return Optional.empty();
             }
-            current.stream()
-                    .flatMap(set -> set.standbys().stream())
-                    .filter(node -> !situation.view().isPrimary(node) && !eligible.contains(node))
-                    .limit(rule.standbys() - eligible.size())
-                    .toList()
-                    .forEach(eligible::add);
+            fill(
+                    eligible,
+                    situation.primary(),
+                    rule.standbys(),
+                    current.orElse(EMPTY).standbys());
         }
         return Optional.of(of(eligible));
     }
 
+    /// Adds unavailable standbys to a strict set, starting with `preferred`. If no server is outside the primary's
+    /// location, the primary becomes its own standby, which blocks all commits.
+    private void fill(Set<NodeId> set, NodeId primary, int required, List<NodeId> preferred) {
+        Stream<NodeId> others = situation.view().members().stream()
+                .map(ClusterView.Member::node)
+                .filter(node -> rule.zoneAware() && situation.isServer(node));
+        Stream.concat(preferred.stream(), others)
+                .distinct()
+                .filter(node -> !set.contains(node) && rule.allows(situation.view(), primary, node))
+                .limit(Math.max(0, required - set.size()))
+                .toList()
+                .forEach(set::add);
+        if (set.isEmpty()) {
+            set.add(primary);
+        }
+    }
+
     private static boolean mayConfirm(Situation situation, ClusterView.Member member) {
         return member.electable()
-                && !situation.view().isPrimary(member.node())
+                && situation.synchronousRule().allows(situation.view(), situation.primary(), member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER
                 && member.profile().election().priority() > 0
                 && situation.primary().equals(member.upstream());
@@ -168,13 +184,7 @@ public final class SynchronousSet {
     }
 
     public static boolean isStrict(Situation situation) {
-        return situation
-                        .rules()
-                        .options()
-                        .synchronous()
-                        .of(situation.view().cluster())
-                        .mode()
-                == SynchronousRules.Mode.STRICT;
+        return situation.synchronousRule().mode() == SynchronousRules.Mode.STRICT;
     }
 
     /// Returns and reports the set of a newly registered primary, which has no standby yet (rule C1). In strict mode
@@ -223,12 +233,13 @@ public final class SynchronousSet {
             return policy;
         }
         NavigableSet<NodeId> left = new TreeSet<>(current.orElseThrow().standbys());
-        left.remove(chosen);
+        if (rule.zoneAware()) {
+            answers.promised().forEach(standby -> left.add(standby.node()));
+        }
+        left.removeIf(node -> !rule.allows(situation.view(), chosen, node));
         int required = current.orElseThrow().required();
         if (rule.mode() == SynchronousRules.Mode.STRICT) {
-            if (left.size() < required) {
-                left.add(situation.primary());
-            }
+            fill(left, chosen, required, List.of(situation.primary()));
         } else {
             left.removeIf(node -> !answers.hasPromised(node));
         }

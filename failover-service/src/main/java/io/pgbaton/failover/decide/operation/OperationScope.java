@@ -71,7 +71,7 @@ public final class OperationScope {
                         view -> locations.forEach(location -> checkStandbyLocation(view, new Place(location, null))));
                 yield selected;
             }
-            case OperationAction.Restart _ -> selected;
+            case OperationAction.Restart _, OperationAction.SetPolicy _ -> selected;
             case OperationAction.Unsupported _ ->
                 throw new IllegalArgumentException("The action has no \"type\" that this version supports");
         };

@@ -119,6 +119,8 @@ public record TaskPlan(Situation situation, Operation operation) {
             // A pending promotion could still move the primary.
             case OperationAction.Evacuate _, OperationAction.SwitchSite _, OperationAction.DefineSite _ ->
                 checks.primaryProblem().or(checks::synchronousShortage).or(this::stepObstacle);
+            case OperationAction.SetPolicy change ->
+                checks.primaryProblem().or(new PolicyChangeCheck(situation, change)::rejection);
             case OperationAction.Restore _ -> Optional.empty();
             case OperationAction.Unsupported _ -> Optional.of("this version does not support the action");
         };
@@ -166,6 +168,9 @@ public record TaskPlan(Situation situation, Operation operation) {
     }
 
     String result() {
+        if (operation.action() instanceof OperationAction.SetPolicy) {
+            return "the policy is stored";
+        }
         String pending = checks().runningServers()
                 .flatMap(node -> checks().pendingRestart(node).stream())
                 .distinct()

@@ -76,8 +76,7 @@ record TaskReadiness(Situation situation, Operation operation) {
 
     /// In strict mode, commits would still wait for an evacuated standby that no other can replace.
     Optional<String> synchronousShortage() {
-        SynchronousRules.Rule rule =
-                situation.rules().options().synchronous().of(situation.view().cluster());
+        SynchronousRules.Rule rule = situation.synchronousRule();
         if (rule.mode() != SynchronousRules.Mode.STRICT
                 || !(operation.action() instanceof OperationAction.Evacuate(Place place))) {
             return Optional.empty();

@@ -57,6 +57,12 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         if (progress.status() != Status.PREPARING) {
             return;
         }
+        if (task.operation().action() instanceof OperationAction.SetPolicy change) {
+            new PolicyChangeCheck(situation, change)
+                    .rejection()
+                    .ifPresentOrElse(why -> store(Stage.REJECTED, why, null), () -> store(Stage.WAITING, "", null));
+            return;
+        }
         Optional<String> rejection = checks().rejection();
         if (rejection.isPresent()) {
             store(Stage.REJECTED, rejection.get(), null);
@@ -89,6 +95,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             store(Stage.SKIPPED, TaskPlan.NOTHING_TO_DO, null);
             return;
         }
+        draft.clear(Milestone.of(Milestone.Kind.LEASE_CHANGE_ADOPTED));
         ManagedState changed =
                 situation.managed().changedBy(task.operation(), situation.now().instant());
         continueWith(

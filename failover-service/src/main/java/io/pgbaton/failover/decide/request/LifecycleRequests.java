@@ -203,6 +203,7 @@ record LifecycleRequests(Situation situation) {
                         null,
                         policy.standingOrders().register(id).start(id))
                 .with(situation.managed())
+                .with(situation.defaults().published())
                 .with(LeaseTermsUpdate.atRegistration(situation.rules())));
         draft.change(
                 new ClusterView.Reign(first, id, node.systemId().orElse(null), null, opened, null),

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.contracts.policy.PolicyDefaults;
 import java.time.Duration;
 
 /// The timeouts and limits that apply to every decision.
@@ -95,6 +96,12 @@ public record FailoverRules(
             throw new IllegalArgumentException(
                     "pgbaton.failover.lease-grace is " + leaseGrace.toMillis() + " ms: use 0 to 1 hour");
         }
+    }
+
+    /// Returns the settings that are stored in every view.
+    public PolicyDefaults published() {
+        return new PolicyDefaults(
+                lease.toMillis(), drift, maximumLag, options.minimumInterval().toMillis(), options.whenPrimaryGone());
     }
 
     /// How long a primary must be silent before its lease can have expired (rule F1).

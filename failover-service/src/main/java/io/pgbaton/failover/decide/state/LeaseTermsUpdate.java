@@ -4,6 +4,7 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.List;
@@ -39,10 +40,26 @@ public record LeaseTermsUpdate(Situation situation) {
         ClusterPolicy.Lease current = view.policy().leaseTerms();
         ClusterPolicy.Lease next = new ClusterPolicy.Lease(
                 situation.rules().leaseGrace().toMillis(), witnesses(), standalone(current), acknowledged(current));
-        if (!next.equals(current)) {
-            draft.setPolicy(view.policy().with(next));
+        ClusterPolicy policy = view.policy()
+                .with(next)
+                .with(situation.defaults().published())
+                .with(situation.managed().with(overrides(draft)));
+        if (!policy.equals(view.policy())) {
+            draft.setPolicy(policy);
             draft.phase(view.phase(), new DecisionBuilder.Justification(Reason.LEASE_TERMS_CHANGED, describe(next)));
         }
+    }
+
+    /// Forgets the former lease once the primary has used the new one for longer than the former lasts (rule L11).
+    private PolicyOverrides overrides(DecisionBuilder draft) {
+        PolicyOverrides current = situation.managed().overrides();
+        return current.formerLeaseMillis() != null
+                        && isAdopted()
+                        && draft.hasWaited(
+                                Milestone.Kind.LEASE_CHANGE_ADOPTED,
+                                situation.rules().silenceTimeout())
+                ? new PolicyOverrides(current.values(), null)
+                : current;
     }
 
     /// Stays set until the primary has adopted a view in which it cannot run standalone.

@@ -59,6 +59,8 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         TASK_WAITING(true),
         /// The current step started to wait for a standby with a replay backlog.
         TASK_CATCHING_UP(true),
+        /// The primary has adopted a view with a changed lease.
+        LEASE_CHANGE_ADOPTED(false),
         RESTART_SENT(true);
 
         private final boolean persistent;

@@ -24,11 +24,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster's state together with the rules and the current time. The decision logic queries it.
-public record Situation(ClusterState state, FailoverRules rules, DecisionTime now, OperationIndex operations) {
+/// A cluster's state together with the rules and the current time. The decision logic queries it. `rules` are the
+/// service's `defaults` with the cluster's policy.
+public record Situation(
+        ClusterState state, FailoverRules defaults, FailoverRules rules, DecisionTime now, OperationIndex operations) {
 
     /// No agent promises a term this far ahead. A larger number is invalid and must not exhaust the terms.
     private static final long MAX_TERMS_AHEAD = 1_000_000;
+
+    public Situation(ClusterState state, FailoverRules defaults, DecisionTime now, OperationIndex operations) {
+        this(state, defaults, EffectiveRules.of(defaults, state), now, operations);
+    }
 
     public ClusterView view() {
         return state.view();
@@ -40,6 +46,10 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
 
     public ManagedState managed() {
         return view().policy().managedState();
+    }
+
+    public SynchronousRules.Rule synchronousRule() {
+        return rules.options().synchronous().of(view().cluster());
     }
 
     public ClusterEvidence evidence() {
@@ -185,7 +195,7 @@ public record Situation(ClusterState state, FailoverRules rules, DecisionTime no
     /// The sets of standbys that are guaranteed to have the acknowledged commits (rule F5). Empty once synchronous
     /// mode is off and the primary has adopted that change.
     public List<ClusterPolicy.Synchronous> synchronousSets() {
-        boolean off = rules.options().synchronous().of(view().cluster()).mode() == SynchronousRules.Mode.OFF;
+        boolean off = synchronousRule().mode() == SynchronousRules.Mode.OFF;
         return off && !state.leaseHistory().hasSynchronousStandbys()
                 ? List.of()
                 : state.leaseHistory().synchronous();

@@ -1,6 +1,11 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.policy.PolicySetting;
+import java.util.Locale;
 import java.util.Map;
 
 /// The synchronous replication settings: a default rule and per-cluster overrides.
@@ -17,12 +22,39 @@ public record SynchronousRules(Rule defaultRule, Map<ClusterId, Rule> overrides)
         STRICT
     }
 
-    /// `standbys` is the number of standbys that must confirm a commit.
-    public record Rule(Mode mode, int standbys) {
+    /// `standbys` is the number of standbys that must confirm a commit. With `zoneAware`, they must be outside the
+    /// primary's location.
+    public record Rule(Mode mode, int standbys, boolean zoneAware) {
         public Rule {
             if (standbys < 1) {
                 throw new IllegalArgumentException("synchronous-standbys is " + standbys + ": use 1 or more");
             }
+        }
+
+        public Rule(Mode mode, int standbys) {
+            this(mode, standbys, false);
+        }
+
+        public Rule with(PolicyOverrides policy) {
+            return new Rule(
+                    policy.get(PolicySetting.SYNCHRONOUS_MODE)
+                            .map(word -> Mode.valueOf(word.toUpperCase(Locale.ROOT)))
+                            .orElse(mode),
+                    policy.get(PolicySetting.SYNCHRONOUS_STANDBYS)
+                            .map(Integer::valueOf)
+                            .orElse(standbys),
+                    policy.get(PolicySetting.SYNCHRONOUS_ZONE_AWARE)
+                            .filter("on"::equals)
+                            .isPresent());
+        }
+
+        /// Whether the location of `standby` lets it confirm the commits of `primary`.
+        public boolean allows(ClusterView view, NodeId primary, NodeId standby) {
+            return !standby.equals(primary)
+                    && !(zoneAware
+                            && view.locationOf(primary)
+                                    .flatMap(own -> view.locationOf(standby).filter(own::equalsIgnoreCase))
+                                    .isPresent());
         }
     }
 

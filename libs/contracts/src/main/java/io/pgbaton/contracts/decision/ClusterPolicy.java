@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.policy.PolicyDefaults;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,8 @@ public record ClusterPolicy(
         @Nullable LastFailover lastFailover,
         @Nullable StandingOrders orders,
         @Nullable Lease lease,
-        @Nullable ManagedState managed) {
+        @Nullable ManagedState managed,
+        @Nullable PolicyDefaults defaults) {
 
     public static final ClusterPolicy NONE = new ClusterPolicy(null, null, null, null);
 
@@ -52,6 +55,16 @@ public record ClusterPolicy(
     public ClusterPolicy(
             @Nullable Pause pause, @Nullable Synchronous synchronous, @Nullable LastFailover lastFailover) {
         this(pause, synchronous, lastFailover, null);
+    }
+
+    public ClusterPolicy(
+            @Nullable Pause pause,
+            @Nullable Synchronous synchronous,
+            @Nullable LastFailover lastFailover,
+            @Nullable StandingOrders orders,
+            @Nullable Lease lease,
+            @Nullable ManagedState managed) {
+        this(pause, synchronous, lastFailover, orders, lease, managed, null);
     }
 
     /// A pause of all automatic actions. A null `until` means that it lasts until an operator resumes.
@@ -135,6 +148,10 @@ public record ClusterPolicy(
         return managed == null ? ManagedState.NONE : managed;
     }
 
+    public PolicyOverrides overrides() {
+        return managedState().overrides();
+    }
+
     public StandingOrders standingOrders() {
         return orders == null ? StandingOrders.NONE : orders;
     }
@@ -152,26 +169,30 @@ public record ClusterPolicy(
     }
 
     public ClusterPolicy with(@Nullable Pause other) {
-        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed);
+        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed, defaults);
     }
 
     public ClusterPolicy with(@Nullable Synchronous other) {
-        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed);
+        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults);
     }
 
     public ClusterPolicy with(LastFailover other) {
-        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed);
+        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults);
     }
 
     public ClusterPolicy with(StandingOrders other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed);
+        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed, defaults);
     }
 
     public ClusterPolicy with(Lease other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed, defaults);
     }
 
     public ClusterPolicy with(ManagedState other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other, defaults);
+    }
+
+    public ClusterPolicy with(PolicyDefaults other) {
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, other);
     }
 }

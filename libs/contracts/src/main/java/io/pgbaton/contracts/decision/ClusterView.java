@@ -200,7 +200,7 @@ public record ClusterView(
                         .isPresent();
     }
 
-    private Optional<String> locationOf(NodeId node) {
+    public Optional<String> locationOf(NodeId node) {
         return member(node).map(member -> member.profile().election().location());
     }
 }

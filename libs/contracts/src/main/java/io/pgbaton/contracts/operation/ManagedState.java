@@ -1,6 +1,8 @@
 package io.pgbaton.contracts.operation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.NodeProfile;
 import java.time.Instant;
 import java.util.List;
@@ -18,24 +20,44 @@ public record ManagedState(
         @Nullable OperationControl control,
         ClusterParameters parameters,
         List<Place> evacuated,
-        List<String> secondSite) {
+        List<String> secondSite,
+        @Nullable PolicyOverrides policy) {
 
     public static final ManagedState NONE = new ManagedState(null, null, ClusterParameters.NONE, List.of(), List.of());
 
+    @JsonCreator
     public ManagedState {
+        policy = PolicyOverrides.NONE.equals(policy) ? null : policy;
         evacuated = evacuated == null ? List.of() : List.copyOf(evacuated);
         secondSite = secondSite == null ? List.of() : List.copyOf(secondSite);
     }
 
+    public ManagedState(
+            @Nullable OperationTask task,
+            @Nullable OperationControl control,
+            ClusterParameters parameters,
+            List<Place> evacuated,
+            List<String> secondSite) {
+        this(task, control, parameters, evacuated, secondSite, null);
+    }
+
+    public PolicyOverrides overrides() {
+        return policy == null ? PolicyOverrides.NONE : policy;
+    }
+
+    public ManagedState with(PolicyOverrides next) {
+        return new ManagedState(task, control, parameters, evacuated, secondSite, next);
+    }
+
     public ManagedState with(@Nullable OperationTask nextTask, @Nullable OperationControl nextControl) {
-        return new ManagedState(nextTask, nextControl, parameters, evacuated, secondSite);
+        return new ManagedState(nextTask, nextControl, parameters, evacuated, secondSite, policy);
     }
 
     /// Returns the state with the lasting effect of `operation`.
     public ManagedState changedBy(Operation operation, Instant now) {
         return switch (operation.action()) {
             case OperationAction.Configure _, OperationAction.Rollback _ ->
-                new ManagedState(task, control, parameters.changedBy(operation, now), evacuated, secondSite);
+                new ManagedState(task, control, parameters.changedBy(operation, now), evacuated, secondSite, policy);
             case OperationAction.Evacuate(Place place) ->
                 withEvacuated(
                         Stream.concat(evacuated.stream(), Stream.of(place)).distinct());
@@ -43,13 +65,14 @@ public record ManagedState(
                 withEvacuated(
                         evacuated.stream().filter(place -> restore.place() != null && !place.equals(restore.place())));
             case OperationAction.DefineSite(List<String> locations) ->
-                new ManagedState(task, control, parameters, evacuated, locations);
+                new ManagedState(task, control, parameters, evacuated, locations, policy);
+            case OperationAction.SetPolicy change -> with(overrides().changed(change.set(), change.unset()));
             case OperationAction.Restart _, OperationAction.SwitchSite _, OperationAction.Unsupported _ -> this;
         };
     }
 
     private ManagedState withEvacuated(Stream<Place> places) {
-        return new ManagedState(task, control, parameters, places.toList(), secondSite);
+        return new ManagedState(task, control, parameters, places.toList(), secondSite, policy);
     }
 
     public boolean evacuates(NodeProfile node) {

@@ -3,10 +3,13 @@ package io.pgbaton.contracts.operation;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.text.PrintableText;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = OperationAction.Restore.class, name = "restore"),
     @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
     @JsonSubTypes.Type(value = OperationAction.SwitchSite.class, name = "switch-site"),
+    @JsonSubTypes.Type(value = OperationAction.SetPolicy.class, name = "set-policy"),
     @JsonSubTypes.Type(value = OperationAction.Unsupported.class, name = "unsupported"),
 })
 public sealed interface OperationAction {
@@ -84,6 +88,33 @@ public sealed interface OperationAction {
         }
     }
 
+    /// Overrides settings of the failover policy, and returns those in `unset` to their defaults.
+    record SetPolicy(Map<String, String> set, List<String> unset) implements OperationAction {
+        public SetPolicy {
+            Map<String, String> values = new TreeMap<>();
+            Objects.requireNonNullElse(set, Map.<String, String>of()).forEach((name, value) -> {
+                PolicySetting setting = PolicySetting.named(name);
+                if (values.put(setting.word(), setting.canonical(String.valueOf(value))) != null) {
+                    throw new IllegalArgumentException(setting.word() + " is specified twice");
+                }
+            });
+            set = Collections.unmodifiableMap(values);
+            unset = unset == null
+                    ? List.of()
+                    : unset.stream()
+                            .map(name ->
+                                    PolicySetting.named(String.valueOf(name)).word())
+                            .distinct()
+                            .toList();
+            if (set.isEmpty() && unset.isEmpty()) {
+                throw new IllegalArgumentException("no policy setting was specified");
+            }
+            if (unset.stream().anyMatch(set::containsKey)) {
+                throw new IllegalArgumentException("a policy setting cannot be both set and reset");
+            }
+        }
+    }
+
     /// An action of a newer version, which must not make a view unreadable.
     record Unsupported() implements OperationAction {}
 
@@ -109,6 +140,12 @@ public sealed interface OperationAction {
                         ? "remove the standby site"
                         : "set the standby site to " + String.join(", ", site.locations());
             case SwitchSite site -> "switch to the site of " + site.location();
+            case SetPolicy change ->
+                "set the policy "
+                        + Stream.concat(
+                                        change.set().entrySet().stream().map(Object::toString),
+                                        change.unset().stream().map(name -> name + "=default"))
+                                .collect(Collectors.joining(", "));
             case Unsupported _ -> "unsupported action";
         };
     }

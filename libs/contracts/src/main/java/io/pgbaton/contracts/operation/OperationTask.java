@@ -70,7 +70,9 @@ public record OperationTask(
         return new OperationTask(
                 operation,
                 position,
-                operation.action().changesParameters() ? Stage.VALIDATING : Stage.WAITING,
+                operation.action().changesParameters() || operation.action() instanceof OperationAction.SetPolicy
+                        ? Stage.VALIDATING
+                        : Stage.WAITING,
                 0,
                 "",
                 null);

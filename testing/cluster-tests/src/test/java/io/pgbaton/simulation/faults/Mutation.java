@@ -153,6 +153,12 @@ public enum Mutation {
     SWITCHOVER_ACCEPTS_LOSS,
     /// C1: in strict mode, the commits of a newly registered primary do not wait until a standby streams.
     STRICT_STARTS_LATE,
+    /// L11: a standby grants the configured lease, but confirms the requested one.
+    CONFIGURED_GRANT,
+    /// L11: a restarted agent assumes a grant of the configured lease.
+    CONFIGURED_GRANT_AT_START,
+    /// L11: the failover service waits only for the new lease, although the primary may hold the former.
+    FORMER_LEASE_IGNORED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.OperationTask;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
@@ -238,7 +239,10 @@ public final class Mutations {
                 state.control(),
                 state.parameters(),
                 has(Mutation.EVACUATION_IGNORED) ? List.of() : state.evacuated(),
-                has(Mutation.SITE_IGNORED) ? List.of() : state.secondSite());
+                has(Mutation.SITE_IGNORED) ? List.of() : state.secondSite(),
+                has(Mutation.FORMER_LEASE_IGNORED)
+                        ? new PolicyOverrides(state.overrides().values(), null)
+                        : state.policy());
         return new Decision.ViewChanged(
                 new ClusterView(
                         view.cluster(),

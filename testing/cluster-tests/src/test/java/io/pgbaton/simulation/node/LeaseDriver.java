@@ -13,6 +13,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.kafka.KafkaLink;
 import io.pgbaton.simulation.runtime.Program;
 import java.util.HashMap;
@@ -34,6 +35,7 @@ final class LeaseDriver {
     private final Program program;
     private final LeaseRules rules;
     private final Map<NodeId, Long> grantRequestedAt = new HashMap<>();
+    private final long startedAt;
     private LeaseClock clock;
     private Grants grants;
     private long nonces;
@@ -47,6 +49,7 @@ final class LeaseDriver {
         this.program = program;
         this.rules = env.self().rules();
         this.clock = LeaseClock.none(rules);
+        this.startedAt = now();
         this.grants = env.world().mutations().has(Mutation.FORGET_GRANT) ? Grants.NONE : Grants.atStart(rules, now());
     }
 
@@ -65,7 +68,12 @@ final class LeaseDriver {
     }
 
     Grants grants() {
-        return grants;
+        Mutations mutations = env.world().mutations();
+        return !agent.isCaughtUp()
+                        || mutations.has(Mutation.FORGET_GRANT)
+                        || mutations.has(Mutation.CONFIGURED_GRANT_AT_START)
+                ? grants
+                : grants.coveringStart(startedAt, rules, agent.log().view());
     }
 
     /// Rule L7: evaluates the lease file after a restart, and returns the term to fence, or `Term.NONE`.
@@ -226,9 +234,13 @@ final class LeaseDriver {
             return;
         }
         grantRequestedAt.put(follower, sent);
-        LeaseClock.SentGrantRequest asked = new LeaseClock.SentGrantRequest(follower, clock.term(), sent);
+        LeaseClock.SentGrantRequest asked = new LeaseClock.SentGrantRequest(
+                follower, clock.term(), sent, clock.rules().length());
         Grants.Request request = new Grants.Request(
-                clock.term(), clock.leadership().view(), env.self().node());
+                clock.term(),
+                clock.leadership().view(),
+                env.self().node(),
+                env.world().mutations().has(Mutation.CONFIGURED_GRANT) ? 0 : asked.length());
         PrimaryPosition position = agent.memory().position();
         String peerAddress = env.world().peers().address(follower);
         env.world().network().sendOnce(env.host().address(), peerAddress, () -> {

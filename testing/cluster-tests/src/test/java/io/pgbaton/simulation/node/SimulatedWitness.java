@@ -98,6 +98,7 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
                 new Boot(String.valueOf(disk.configured.installation()), program.incarnation(), "host").written();
         private final NodeMemory memory = new NodeMemory(disk, mutations);
         private DecisionLog log = DecisionLog.unread(self.cluster(), self.node());
+        private final long startedAt = now();
         private Grants grants = Grants.atStart(self.rules(), now());
         private @Nullable TopicReader<Decision> reader;
         private int end;
@@ -167,7 +168,9 @@ public final class SimulatedWitness implements AgentEnvironment.Grantor {
         }
 
         private void answer(Decision.Freeze election, long asked) {
-            Grants binding = mutations.has(Mutation.WITNESS_IGNORES_GRANT) ? Grants.NONE : grants;
+            Grants binding = mutations.has(Mutation.WITNESS_IGNORES_GRANT)
+                    ? Grants.NONE
+                    : grants.coveringStart(startedAt, self.rules(), log.view());
             FreezeReply reply = FreezeReply.to(
                     election,
                     disk.standing,

@@ -1,0 +1,62 @@
+package io.pgbaton.contracts.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PolicySettingTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "LEASE, 30 S, 30s",
+        "lease, 120, 2min",
+        "hang-timeout, 1500ms, 1500ms",
+        "maximum_lag, 1GiB, 1024MB",
+        "on_crash, Lossless_Failover, lossless-failover",
+        "synchronous_mode, TRUE, on"
+    })
+    void normalizesValues(String name, String value, String stored) {
+        assertThat(PolicySetting.named(name).canonical(value)).isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lease, 999ms", "lease, 6min", "maximum_lag, -1", "synchronous_standbys, 0", "on_crash, ''", "ttl, 3s"})
+    void namesTheInvalidSetting(String name, String value) {
+        assertThatThrownBy(() -> PolicySetting.named(name).canonical(value)).hasMessageContaining(name);
+    }
+
+    @Test
+    void storedFormKeepsTheValue() {
+        Random random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            long millis = 250L * random.nextInt(4, 1_201);
+            long bytes = random.nextLong(1L << 24) << random.nextInt(24);
+            PolicyOverrides policy = new PolicyOverrides(
+                    Map.of(
+                            "lease",
+                            PolicySetting.LEASE.canonical(millis + "ms"),
+                            "maximum_lag",
+                            PolicySetting.MAXIMUM_LAG.canonical(Long.toString(bytes))),
+                    null);
+
+            assertThat(policy.leaseMillis(0)).isEqualTo(millis);
+            assertThat(policy.maximumLag()).contains(bytes);
+        }
+    }
+
+    @Test
+    void remembersLongestFormerLease() {
+        PolicyOverrides policy = new PolicyOverrides(Map.of("lease", "30s"), null)
+                .changed(Map.of("lease", "10s"), List.of())
+                .changed(Map.of(), List.of("lease"));
+
+        assertThat(policy.leaseMillis(3_000)).isEqualTo(3_000);
+        assertThat(policy.longestLeaseMillis(3_000)).isEqualTo(30_000);
+    }
+}
