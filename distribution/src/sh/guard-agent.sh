@@ -2,7 +2,7 @@
 
 # An agent that ended within this many milliseconds ended at once.
 AT_ONCE=10000
-# How long an agent may use no processor time at all after its server was killed under it.
+# How long an agent may use no processor time at all after its lease has run out.
 FROZEN=10000
 # How long a restarted agent takes priority over other sessions, in milliseconds.
 STARTUP=5000
@@ -99,7 +99,7 @@ look_for_reaction() {
     if [ "$ticks" -ne "$fenced_ticks" ]; then
         fenced_at=''
     elif [ $((now - fenced_at)) -ge "$FROZEN" ]; then
-        log WARNING "Killed the agent (pid $agent): unresponsive for $FROZEN ms after its server was killed"
+        log WARNING "Killed the agent (pid $agent): unresponsive for $FROZEN ms after its last renewal expired"
         kill -9 "$agent" 2>/dev/null
         fenced_at=''
     fi

@@ -54,7 +54,12 @@ enforce_lease() {
         poll=$HELD
         deadline=$bus
         [ "$peer" -le "$bus" ] || deadline=$peer
+        read_renewal agent
+        agent_deadline=$deadline
+        read_renewal keeper
+        read_renewal successor
         clock
+        [ "$now" -lt "$agent_deadline" ] || [ -n "$fenced_at" ] || expect_reaction
         left=$((deadline - kill_before - now))
         if [ "$lease_boot" != "$boot" ]; then
             fence "the lease predates the last reboot"

@@ -16,6 +16,8 @@ keep_guard() {
     clock
     find_cgroup
     find_priority
+    open_runtime
+    stop_keeper
     adopt_agent
     cancel_stop
     log INFO "Guarding $data${cgroup:+, with the server in a dedicated cgroup}"
@@ -32,6 +34,8 @@ look() {
     [ -n "$stopping" ] || [ -z "$hup$next$old" ] || reload_step
     [ -z "$over" ] || return 0
     keep_agent
+    check_runtime
+    keep_keeper
     restore_session_priority
     take_request
     [ -z "$stopping" ] || stop_step

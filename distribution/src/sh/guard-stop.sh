@@ -102,6 +102,8 @@ next_step() {
 
 # An orderly end, which a watchdog must not take for a crash.
 leave() {
+    stop_keeper
+    close_runtime
     [ -z "$watchdog" ] || printf V >&8
     apart rm -f "$state/guard.pid" "$state/stopping"
     exit "$1"

@@ -156,7 +156,8 @@ final class Agent implements AutoCloseable {
                         new GuardJournal(state.path(), () -> kafka.statistics().eventsWaiting() == 0),
                         () -> ChildNodes.members(decisions.log().view()),
                         slots::unused,
-                        this::describe));
+                        this::describe),
+                leases::hasExpired);
         this.http = new AgentHttp(
                 config,
                 tls,
@@ -181,6 +182,7 @@ final class Agent implements AutoCloseable {
         }
         threads.startWorker("lease", new LeaseExpiryWatch(leases, fencing, wakeUp::signal));
         threads.startWorker("lease file", new LeaseFileRefresh(leases));
+        threads.startWorker("renewals", leases::shareRenewals);
         threads.startWorker("state", new StateDirectoryRepair(state, cluster.durable()));
         Consumer<StateFileException> fatalErrorHandler = problem -> {
             ServerEvents.publishFatalError(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
@@ -232,7 +234,7 @@ final class Agent implements AutoCloseable {
         return new AgentNodeStatus(
                 heartbeats.described(),
                 heartbeats.last(),
-                AgentLeaseStatus.of(leases.lease(), leases.now()),
+                AgentLeaseStatus.of(leases),
                 view.version() == 0 ? null : view,
                 kafka.statistics().ackAgeMillis(),
                 slots.retained(),

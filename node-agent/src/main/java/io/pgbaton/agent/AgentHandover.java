@@ -4,10 +4,14 @@ import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.guard.Guard;
+import io.pgbaton.agent.keeper.LeaseKeeper;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.state.LeaseRenewals;
+import io.pgbaton.agent.state.ProcUptime;
 import io.pgbaton.agent.state.RepairAttemptsFile;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.AtomicFiles;
@@ -27,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// Takes over from the running agent (rule D2). The new agent prepares everything it can, signals that it is ready,
 /// and waits for the lock on the state directory. The lock becomes free when the old agent stops or dies. Until
-/// then, the new agent changes nothing.
+/// then, the new agent only renews the lease (rule L12).
 ///
 /// The name of its pid file shows the guard its progress: `agent.next`, then `agent.ready`, then `agent.pid`.
 final class AgentHandover {
@@ -37,17 +41,27 @@ final class AgentHandover {
     /// can report the cause.
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(40);
 
+    /// How long the new agent renews the lease separately after the takeover, while it and its keeper start.
+    private static final Duration OVERLAP = Duration.ofSeconds(20);
+
     private static final long POLL_MILLIS = 5;
     private static final List<String> STATE_FILES = List.of("standing", "lease", "view", "lineage");
 
     private final PreparedAgent prepared;
     private final Path state;
+    private final ProcUptime clock = new ProcUptime();
     private long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
+    private final LeaseKeeper keeper;
+    private volatile long renewsUntil = System.nanoTime() + 3 * HANDOVER_TIMEOUT.toNanos();
     private boolean ready;
 
     AgentHandover(PreparedAgent prepared) {
         this.prepared = prepared;
         this.state = prepared.config().local().stateDirectory();
+        this.keeper = new LeaseKeeper(
+                prepared.config(),
+                prepared.config().local().credentials().map(FleetTls::new),
+                LeaseRenewals.Renewer.SUCCESSOR);
     }
 
     StateDirectory takeOver() {
@@ -56,8 +70,13 @@ final class AgentHandover {
         FailoverWarmUp.run(prepared.config().timing().leaseRules());
         prepared.config().network().kafka().records().ifPresent(RecordSigning::warmUp);
         warmUp();
+        Thread.ofPlatform()
+                .daemon()
+                .name("handover")
+                .start(() -> keeper.runWhile(() -> System.nanoTime() - renewsUntil < 0));
         StateDirectory held =
                 StateDirectory.acquire(state, "node " + prepared.config().node().id(), this::keepWaiting);
+        renewsUntil = System.nanoTime() + OVERLAP.toNanos();
         if (!tryRename("agent.ready", "agent.pid")) {
             tryRename("agent.next", "agent.pid");
         }
@@ -145,10 +164,11 @@ final class AgentHandover {
         }
     }
 
-    /// Polled while the old agent holds the lock. The old agent is stopped only when this one is able to renew the
+    /// Polled while the old agent holds the lock. The old agent is stopped only when this one has renewed the
     /// lease.
     private boolean keepWaiting() {
-        if (ready) {
+        boolean awaitsGrants = !ready && awaitsGrants();
+        if (ready || awaitsGrants) {
             Pause.millis(POLL_MILLIS);
         } else if (prepared.producer().prepare(Topic.HEARTBEATS)) {
             ready = true;
@@ -158,11 +178,23 @@ final class AgentHandover {
             prepared.guard().ifPresent(Guard::wake);
         }
         if (!ready && System.nanoTime() - deadline >= 0) {
-            throw new StateFileException("cannot reach Kafka at "
-                    + prepared.config().network().kafka().bootstrapServers()
-                    + ": check the bus setting and the network");
+            throw new StateFileException(
+                    awaitsGrants
+                            ? "the standbys grant the lease to the running agent, but not to this one: check credentials and cluster_secret"
+                            : "cannot reach Kafka at "
+                                    + prepared.config().network().kafka().bootstrapServers()
+                                    + ": check the bus setting and the network");
         }
         return System.nanoTime() - deadline < 0;
+    }
+
+    /// If the old agent has no peer route either, the connection to Kafka must suffice.
+    private boolean awaitsGrants() {
+        return !keeper.hasRenewed()
+                && new LeaseRenewals(state)
+                        .ofAgent()
+                        .filter(lease -> lease.peer() > clock.ceiling())
+                        .isPresent();
     }
 
     /// Returns false if no guard started this agent, or if the guard has already renamed the file.

@@ -76,6 +76,6 @@ record HeartbeatDetails(
                         .flatMap(view -> view.members().stream())
                         .map(ClusterView.Member::node)
                         .toList(),
-                0);
+                leases.margins().closeCalls(leases.now()));
     }
 }

@@ -77,6 +77,7 @@ public enum Reason {
     REQUESTED_NODE_FAILED("the node that an operator selected could not be promoted"),
     NODE_STOPPING("the node's agent or host was shut down cleanly"),
     RESTART_IN_PLACE("the cluster's policy restarts a failed primary in place"),
+    LEASE_EXPIRED("pgbaton stopped the server because it had no valid lease"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -14,6 +14,7 @@ import io.pgbaton.monitor.diagnose.check.DiskFilling;
 import io.pgbaton.monitor.diagnose.check.DuplicateAgent;
 import io.pgbaton.monitor.diagnose.check.FailoverInProgress;
 import io.pgbaton.monitor.diagnose.check.FindingKind;
+import io.pgbaton.monitor.diagnose.check.LeaseMarginLow;
 import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
 import io.pgbaton.monitor.diagnose.check.LongPause;
 import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
@@ -97,6 +98,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new RestartPending(),
             new ParametersNotApplied(),
             new ClockSkew(),
+            new LeaseMarginLow(),
             new AgentVersionsDiffer());
 
     /// Recommendations. They are listed like other findings, but emit no event and cost no readiness points.

@@ -208,13 +208,12 @@ public final class MoveLoop {
                 : detachedMillis(observation);
         MoveSituation.Upstream upstream = new MoveSituation.Upstream(
                 standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
+        long now = cluster.leases().now();
         return new MoveSituation(
                 log,
                 cluster.durable().current(),
                 new MoveSituation.Lease(
-                        cluster.leases().lease(),
-                        cluster.leases().now(),
-                        cluster.leases().hasActiveGrant()),
+                        cluster.leases().lease(), now, cluster.leases().hasActiveGrant()),
                 new MoveSituation.Server(
                         observation.state(),
                         observation.role(),

@@ -122,7 +122,7 @@ public final class Fencing {
                 && log.self().equals(switchover.to());
         if (restarts
                 && server.postgres().kill(KILL_TIMEOUT).done()
-                && cluster.leases().lease().isValid(cluster.leases().now())) {
+                && cluster.leases().isValid()) {
             server.postgres().recordLoweredSettings(cleanStopTimeout());
         }
     }

@@ -29,8 +29,8 @@ public final class LeaseExpiryWatch implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            LeaseClock lease = leases.lease();
             long now = leases.now();
+            LeaseClock lease = leases.lease();
             if (lease.fenceDue(now)) {
                 fence(lease, now);
             }

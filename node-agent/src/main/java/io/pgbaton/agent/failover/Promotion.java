@@ -123,8 +123,9 @@ public final class Promotion {
 
         private PromotionStep.Snapshot snapshot() {
             LeaseState leases = cluster.leases();
+            long now = leases.now();
             return new PromotionStep.Snapshot(
-                    cluster.decisions().log(), cluster.durable().current(), leases.lease(), leases.now());
+                    cluster.decisions().log(), cluster.durable().current(), leases.lease(), now);
         }
 
         private Optional<MoveResult> end(PromotionStep step) throws IOException {
@@ -194,6 +195,10 @@ public final class Promotion {
         private void accept() throws SQLException, IOException {
             ClusterView view = cluster.decisions().log().view();
             prepareOnce(view);
+            if (progress.writable()) {
+                // The keeper needs the view of the new term before the lease file names it.
+                cluster.leases().facts().storeView(cluster.decisions());
+            }
             claimDeadline = nextClaimDeadline();
             cluster.durable().change(standing -> standing.promise(command.term()));
             LeaseClock.Leadership leadership = LeaseClock.Leadership.of(

@@ -64,4 +64,14 @@ public final class GuardedLeaseStore implements LeaseStore {
     public Term fencedByGuard() {
         return files.fencedByGuard();
     }
+
+    @Override
+    public void share(LeaseRecord lease) {
+        files.share(lease);
+    }
+
+    @Override
+    public LeaseRecord withRenewals(LeaseRecord lease) {
+        return files.withRenewals(lease);
+    }
 }

@@ -87,7 +87,7 @@ public final class RoleHooks {
                         last,
                         cluster.durable().current(),
                         seen.state() == ServerState.RUNNING ? seen.role() : null,
-                        cluster.leases().lease().isValid(cluster.leases().now()))
+                        cluster.leases().isValid())
                 .ifPresent(change -> {
                     last = change;
                     queue.add(change);

@@ -130,6 +130,12 @@ final class Metrics {
         gauge("lease_held", "1 if this node holds a lease and may accept writes", lease.held() ? 1 : 0);
         seconds("lease_bus_seconds", "Time left on the Kafka route of the lease", lease.busMillis());
         seconds("lease_peer_seconds", "Time left on the peer route of the lease", lease.peerMillis());
+        if (lease.smallestMarginMillis() != null) {
+            seconds(
+                    "lease_smallest_margin_seconds",
+                    "Least time left on the lease at a renewal in the last hour",
+                    lease.smallestMarginMillis());
+        }
     }
 
     private void kafka(AgentKafka.Statistics kafka) {

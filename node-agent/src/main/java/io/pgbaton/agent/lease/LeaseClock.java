@@ -221,6 +221,17 @@ public final class LeaseClock {
                 : this;
     }
 
+    /// Takes over the renewals of another process on this host (rule L12). `other` must be from this boot.
+    public LeaseClock merged(LeaseRecord other) {
+        return begun && other.term().equals(leadership.term())
+                ? deadlines(new Deadlines(
+                        true,
+                        Math.max(kafka, other.bus()),
+                        Math.max(peer, other.peer()),
+                        Math.max(extended, other.extended())))
+                : this;
+    }
+
     private long later(long deadline, long sentAt) {
         return Math.max(deadline, sentAt + rules.length());
     }

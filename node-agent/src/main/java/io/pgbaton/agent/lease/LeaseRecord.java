@@ -36,6 +36,22 @@ public record LeaseRecord(
         return Math.max(Math.max(bus, peer), extended);
     }
 
+    /// Returns this record with the later deadlines of `other`, if that describes the same lease (rule L12).
+    public LeaseRecord merged(LeaseRecord other) {
+        return boot.equals(other.boot) && term.equals(other.term) && dataDirectory.equals(other.dataDirectory)
+                ? new LeaseRecord(
+                        boot,
+                        term,
+                        Math.max(bus, other.bus),
+                        Math.max(peer, other.peer),
+                        killBefore,
+                        dataDirectory,
+                        Math.max(extended, other.extended),
+                        view,
+                        length)
+                : this;
+    }
+
     /// Whether `next` should be written: a deadline moved by at least half a heartbeat interval, or another field
     /// changed.
     public boolean isStale(LeaseRecord next, LeaseRules rules) {

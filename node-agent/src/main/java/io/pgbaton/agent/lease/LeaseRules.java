@@ -72,6 +72,11 @@ public record LeaseRules(long length, long heartbeat, double drift, long actBefo
         return length - killBefore;
     }
 
+    /// Whether a lease that lasts until `until` has missed a renewal.
+    public boolean isOverdue(long until, long now) {
+        return now - (until - length) > Math.min(2 * heartbeat, length / 2);
+    }
+
     /// Returns the time allowed for a fast shutdown when the lease expires (rule L3).
     public long fastShutdownTimeout() {
         return length / 10;

@@ -17,6 +17,12 @@ public interface LeaseStore {
 
     void remove();
 
+    /// Passes a renewal to the guard without using the disk (rule L12).
+    void share(LeaseRecord lease);
+
+    /// Returns `lease` with the latest renewals of all processes on this host.
+    LeaseRecord withRenewals(LeaseRecord lease);
+
     /// Stores a view durably. A restarted primary takes its voters from it while the decision log is unavailable
     /// (rules V1, V2), and a lost decision log is restored from it (rule O6).
     void storeView(ClusterView view);

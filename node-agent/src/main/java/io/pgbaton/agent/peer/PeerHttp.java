@@ -1,6 +1,7 @@
 package io.pgbaton.agent.peer;
 
 import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.tls.ClusterSecret;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
@@ -111,6 +112,31 @@ public final class PeerHttp {
             out.write(bytes);
         }
         return readResponse(http);
+    }
+
+    /// Posts `message` to a member's agent and returns the authenticated response. The signature of the response covers
+    /// the request, which must therefore contain a nonce.
+    public <T> T exchange(ClusterView.Member member, String path, Object message, Class<T> type, Duration timeout)
+            throws IOException {
+        Endpoint endpoint = endpoint(member, path)
+                .orElseThrow(() -> new IOException("the view has no valid address for its agent"));
+        String body = new String(JsonCodec.write(message), StandardCharsets.UTF_8);
+        ClusterSecret secret = config.local().secret();
+        Response response =
+                post(endpoint, timeout, body, secret.isSet() ? Optional.of(secret.sign(path, body)) : Optional.empty());
+        if (response.status() != 200) {
+            throw new IOException("HTTP status " + response.status() + ": " + response.body());
+        }
+        if (secret.isSet()
+                && response.signature()
+                        .filter(signature -> secret.verifies(signature, path, body, response.body()))
+                        .isEmpty()) {
+            throw new IOException("the response is not signed with this cluster's cluster_secret");
+        }
+        if (response.as(type) instanceof JsonCodec.Known<T>(T value)) {
+            return value;
+        }
+        throw new IOException("the response is malformed");
     }
 
     /// Prepares a connection without sending anything. If credentials are configured, plain HTTP is allowed only

@@ -32,10 +32,12 @@ public final class ServerEvents {
     private final Events events;
     private final ServerProblemDetector detector;
     private final Sources sources;
+    private final BooleanSupplier leaseExpired;
     private final ChildNodes children = new ChildNodes();
     private final UnusedSlots slots;
     private ReportedState reported;
     private long quietSince = -1;
+    private boolean killedByGuard;
     private volatile NodeDescribed.@Nullable Condition condition;
 
     /// The collaborators.
@@ -54,6 +56,12 @@ public final class ServerEvents {
             Runnable onChange) {}
 
     public ServerEvents(Events events, ServerProblemDetector detector, Sources sources) {
+        this(events, detector, sources, () -> false);
+    }
+
+    /// `leaseExpired` distinguishes a fenced server from one that has crashed.
+    public ServerEvents(Events events, ServerProblemDetector detector, Sources sources, BooleanSupplier leaseExpired) {
+        this.leaseExpired = leaseExpired;
         this.events = events;
         this.detector = detector;
         this.sources = sources;
@@ -93,6 +101,7 @@ public final class ServerEvents {
         } else if (wasUp && (state == ServerState.CRASHED || state == ServerState.HUNG)) {
             publishDown(state, found);
         }
+        killedByGuard = false;
     }
 
     /// Keeps the previous state while the server is starting or stopping. A restart between two observations
@@ -162,6 +171,7 @@ public final class ServerEvents {
     }
 
     private void publishGuardAction(GuardJournal.Entry fact) {
+        killedByGuard |= fact.message().contains("killed");
         boolean fencedTerm = fact.term() > 0;
         String term = Long.toString(fact.term());
         events.emit(
@@ -171,8 +181,12 @@ public final class ServerEvents {
                         fact.message(), fencedTerm ? Map.of("by", "guard", "fenced", term) : Map.of("by", "guard")));
     }
 
-    private void publishDown(ServerState state, Optional<ServerProblem> found) {
-        String stateName = state == ServerState.HUNG ? "is hung" : "crashed";
+    private void publishDown(ServerState state, Optional<ServerProblem> detected) {
+        boolean fenced = state == ServerState.CRASHED && (killedByGuard || leaseExpired.getAsBoolean());
+        Optional<ServerProblem> found = fenced
+                ? Optional.of(new ServerProblem(Reason.LEASE_EXPIRED, "This node had no valid lease."))
+                : detected;
+        String stateName = state == ServerState.HUNG ? "is hung" : fenced ? "was stopped by pgbaton" : "crashed";
         events.emit(
                 EventKind.SERVER_DOWN,
                 new Events.Content(

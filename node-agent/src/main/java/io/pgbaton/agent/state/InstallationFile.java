@@ -36,6 +36,10 @@ final class InstallationFile {
         return next;
     }
 
+    static Start last(Path directory) {
+        return read(directory.resolve(NAME));
+    }
+
     static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(NAME));
     }

@@ -25,12 +25,14 @@ public final class LeaseFile implements LeaseStore {
     private final Path view;
     private final Path position;
     private final GuardFence fenced;
+    private final LeaseRenewals renewals;
 
     public LeaseFile(Path stateDirectory) {
         this.lease = stateDirectory.resolve("lease");
         this.view = stateDirectory.resolve("view");
         this.position = stateDirectory.resolve("primary_position");
         this.fenced = new GuardFence(stateDirectory);
+        this.renewals = new LeaseRenewals(stateDirectory);
     }
 
     @Override
@@ -114,5 +116,16 @@ public final class LeaseFile implements LeaseStore {
     @Override
     public Term fencedByGuard() {
         return fenced.read();
+    }
+
+    /// After a failure, the guard still has the lease file.
+    @Override
+    public void share(LeaseRecord record) {
+        renewals.write(LeaseRenewals.Renewer.AGENT, record);
+    }
+
+    @Override
+    public LeaseRecord withRenewals(LeaseRecord record) {
+        return renewals.extend(record, LeaseRenewals.Renewer.values());
     }
 }

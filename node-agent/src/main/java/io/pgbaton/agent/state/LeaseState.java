@@ -1,5 +1,6 @@
 package io.pgbaton.agent.state;
 
+import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
@@ -7,6 +8,7 @@ import io.pgbaton.agent.lease.HeartbeatPace;
 import io.pgbaton.agent.lease.HostClock;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.LeaseMargins;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.LeaseStore;
@@ -14,6 +16,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// The current lease and grants of this node. Readers never wait for the disk. The lease file is written by the
 /// caller of [#write].
 public final class LeaseState {
+
+    /// How long after an expiry a stopped server is attributed to it.
+    private static final long EXPIRY_REPORT_MILLIS = 5_000;
 
     private final LeaseRules rules;
     private final Host host;
@@ -32,6 +38,8 @@ public final class LeaseState {
     private final Object writeLock = new Object();
     private volatile LeaseClock lease;
     private volatile Grants grants;
+    private volatile LeaseMargins margins = LeaseMargins.NONE;
+    private volatile long expiryReportedUntil;
     private volatile LeaseRules policyRules;
     private volatile boolean stopping;
     private @Nullable LeaseRecord written;
@@ -55,8 +63,15 @@ public final class LeaseState {
 
     /// Resumes the lease from the lease file, or returns the fence that must happen first (rule L7).
     public LeaseAfterRestart restart() {
+        long now = now();
+        Optional<String> file = host.store()
+                .read()
+                .map(text -> LeaseRecord.parse(text)
+                        .map(host.store()::withRenewals)
+                        .map(LeaseRecord::format)
+                        .orElse(text));
         LeaseAfterRestart restart = LeaseAfterRestart.from(
-                host.store().read(), durable.current(), rules, host.clock().boot(), now());
+                file, durable.current(), rules, host.clock().boot(), now);
         if (restart instanceof LeaseAfterRestart.Resumed resumed) {
             change(_ -> facts.view().map(view -> resumed.withView(view, now())).orElse(resumed.lease()));
         }
@@ -75,8 +90,30 @@ public final class LeaseState {
         return rules;
     }
 
+    /// Returns the lease, with the keeper's renewals if this agent has fallen behind (rule L12). A caller that acts on
+    /// expiry must read the time first, because the agent can be paused between the two calls.
     public LeaseClock lease() {
-        return lease;
+        LeaseClock own = lease;
+        if (!own.begun() || !own.rules().isOverdue(own.until(), now())) {
+            return own;
+        }
+        LeaseRecord latest = host.store().withRenewals(own.record(boot(), host.dataDirectory()));
+        return change(clock -> clock.merged(latest));
+    }
+
+    public boolean isValid() {
+        long now = now();
+        return lease().isValid(now);
+    }
+
+    /// Whether the server is being stopped, or has just been stopped, because the lease ran out.
+    public boolean hasExpired() {
+        long now = now();
+        return lease().fenceDue(now) || (!lease.begun() && now < expiryReportedUntil);
+    }
+
+    public LeaseMargins margins() {
+        return margins;
     }
 
     /// Returns the host's boot ID, which the guard also uses.
@@ -96,6 +133,11 @@ public final class LeaseState {
     public synchronized LeaseClock change(UnaryOperator<LeaseClock> change) {
         LeaseClock before = lease;
         lease = change.apply(before);
+        if (before.begun() && lease.until() > before.until()) {
+            margins = margins.renewed(before, now());
+        } else if (before.begun() && !lease.begun() && before.fenceDue(now())) {
+            expiryReportedUntil = now() + EXPIRY_REPORT_MILLIS;
+        }
         if (lease.leads() && !lease.term().equals(before.term())) {
             newTerm.signal();
             notifyAll();
@@ -105,7 +147,9 @@ public final class LeaseState {
 
     /// Applies an event to the lease. `now` is read after the lock is acquired.
     public synchronized LeaseClock change(BiFunction<LeaseClock, Long, LeaseClock> event) {
-        return change(clock -> event.apply(clock, now()));
+        long now = now();
+        LeaseClock current = lease();
+        return change(_ -> event.apply(current, now));
     }
 
     /// Sets the check for whether this agent is registered for its node. While it is not, heartbeats renew nothing
@@ -223,6 +267,20 @@ public final class LeaseState {
                 host.store().write(next);
                 written = next;
             }
+        }
+    }
+
+    /// Passes each renewal to the guard, until the thread is interrupted. It never waits for the disk.
+    public void shareRenewals() {
+        long shared = LeaseClock.NEVER;
+        while (!Thread.currentThread().isInterrupted()) {
+            LeaseClock current = lease;
+            if (current.begun() && Math.abs(current.until() - shared) >= rules.heartbeat() / 2) {
+                shared = current.until();
+                host.store().share(current.record(boot(), host.dataDirectory()));
+            }
+            awaitLeadership(rules.length());
+            Pause.millis(Math.clamp(rules.heartbeat() / 4, 10, 100));
         }
     }
 

@@ -105,6 +105,12 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    /// Returns the installation and start of the last agent that locked `path`, without a host.
+    public static Boot lastStartIn(Path path) {
+        InstallationFile.Start last = InstallationFile.last(path);
+        return new Boot(last.installation(), last.number(), "");
+    }
+
     /// Records this agent's ports in the lock file for the agent that takes over from it.
     public synchronized void recordPorts(Integer... ports) {
         holder = ProcessHandle.current().pid() + " "

@@ -318,6 +318,14 @@ public final class FailoverWarmUp {
         public void write(LeaseRecord lease) {}
 
         @Override
+        public void share(LeaseRecord lease) {}
+
+        @Override
+        public LeaseRecord withRenewals(LeaseRecord lease) {
+            return lease;
+        }
+
+        @Override
         public void remove() {}
 
         @Override

@@ -196,7 +196,7 @@ public final class Witness implements AutoCloseable {
         return new AgentNodeStatus(
                 heartbeats.described(),
                 heartbeats.last(),
-                AgentLeaseStatus.of(leases.lease(), leases.now()),
+                AgentLeaseStatus.of(leases),
                 view.version() == 0 ? null : view,
                 kafka.statistics().ackAgeMillis(),
                 Map.of(),

@@ -64,7 +64,7 @@ class MetricsTest {
         return new AgentNodeStatus(
                 new NodeDescribed(ORDERS, SECOND, "a/1/b", profile),
                 beat,
-                new AgentLeaseStatus(Term.NONE, false, 0, 0),
+                new AgentLeaseStatus(Term.NONE, false, 0, 0, 2_400L),
                 view,
                 100,
                 Map.of("pgbaton_3", 512L),

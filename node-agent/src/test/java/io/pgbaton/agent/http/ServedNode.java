@@ -96,7 +96,7 @@ final class ServedNode implements AutoCloseable {
         return new AgentNodeStatus(
                 new NodeDescribed(beat.cluster(), beat.node(), "a/1/b", profile),
                 beat,
-                new AgentLeaseStatus(Term.NONE, false, 0, 0),
+                new AgentLeaseStatus(Term.NONE, false, 0, 0, 2_400L),
                 null,
                 0,
                 Map.of(),

@@ -7,6 +7,7 @@ import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
+import java.util.function.Consumer;
 
 /// Simulates the guard (rules L3, L5). It kills a server whose lease deadline has passed or that left recovery
 /// without a lease, records the fence, restores `standby.signal` and restarts the agent. Each check and each action
@@ -21,6 +22,7 @@ public final class SimulatedGuard {
     private final SimulatedPostgres server;
     private final Program agent;
     private final Runnable startAgent;
+    private final Consumer<Program> startKeeper;
     private final Mutations mutations;
 
     public SimulatedGuard(
@@ -30,14 +32,16 @@ public final class SimulatedGuard {
         this.server = server;
         this.agent = agent.program();
         this.startAgent = agent.start();
+        this.startKeeper = agent.startKeeper();
         this.mutations = mutations;
     }
 
     /// The agent that this guard supervises.
-    public record AgentProcess(Program program, Runnable start) {}
+    public record AgentProcess(Program program, Runnable start, Consumer<Program> startKeeper) {}
 
     public void start() {
         program.start();
+        startKeeper.accept(program);
         check();
     }
 
@@ -78,7 +82,7 @@ public final class SimulatedGuard {
             return;
         }
         long now = (program.clock().nanos() + MILLION - 1) / MILLION;
-        if (now >= lease.until() - lease.killBefore()) {
+        if (now >= disk.withRenewals(lease).until() - lease.killBefore()) {
             Term term = lease.term();
             server.kill();
             program.then(() -> mark(lease, term));

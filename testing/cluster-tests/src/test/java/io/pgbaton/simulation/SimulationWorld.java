@@ -97,7 +97,7 @@ final class SimulationWorld implements AgentEnvironment.Peers, SimulatedWalRecei
                 new Program(scheduler, clock, chance),
                 disk,
                 server,
-                new SimulatedGuard.AgentProcess(agentProgram, agent::start),
+                new SimulatedGuard.AgentProcess(agentProgram, agent::start, agent::startKeeper),
                 mutations);
         SimulatedHost host = new SimulatedHost(node, address, new SimulatedHost.Components(server, agent, guard, disk));
         hosts.put(node, host);

@@ -10,7 +10,7 @@ import java.util.List;
 /// @param excused the primary may be running without this standby's grants (rule L13)
 /// @param detached the agent has stopped managing its server (rule C3)
 /// @param storedMembers the members of the view that the agent has stored (rule T1)
-/// @param closeCalls how often less than half of the lease remained in the last hour
+/// @param closeCalls the number of minutes of the last hour in which less than half of the lease remained
 public record AgentReport(
         long heartbeatMillis,
         boolean stopping,

@@ -159,6 +159,12 @@ public enum Mutation {
     CONFIGURED_GRANT_AT_START,
     /// L11: the failover service waits only for the new lease, although the primary may hold the former.
     FORMER_LEASE_IGNORED,
+    /// L12: only the agent renews the lease.
+    NO_KEEPER,
+    /// L12: the keeper extends the lease without grants.
+    KEEPER_NEEDS_NO_GRANT,
+    /// L12: the keeper renews the lease however long the agent is absent.
+    KEEPER_UNBOUNDED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -64,6 +64,10 @@ final class LeaseDriver {
     }
 
     LeaseClock clock() {
+        LeaseRecord kept = env.host().disk().kept;
+        if (kept != null && kept.until() > clock.until() && kept.boot().equals(boot())) {
+            clock = clock.merged(kept);
+        }
         return clock;
     }
 
@@ -78,7 +82,9 @@ final class LeaseDriver {
 
     /// Rule L7: evaluates the lease file after a restart, and returns the term to fence, or `Term.NONE`.
     Term resume(NodeState standing) {
-        Optional<String> text = Optional.ofNullable(env.host().disk().lease).map(LeaseRecord::format);
+        Optional<String> text = Optional.ofNullable(env.host().disk().lease)
+                .map(env.host().disk()::withRenewals)
+                .map(LeaseRecord::format);
         return switch (LeaseAfterRestart.from(text, standing, rules, boot(), now())) {
             case LeaseAfterRestart.NoLease _ -> Term.NONE;
             case LeaseAfterRestart.Resumed goesOn -> {
@@ -91,7 +97,7 @@ final class LeaseDriver {
     }
 
     private String boot() {
-        return "boot-" + env.host().disk().bootCount;
+        return env.host().disk().boot();
     }
 
     /// Stores the view for a restart, before a heartbeat reports it.
@@ -102,7 +108,7 @@ final class LeaseDriver {
     }
 
     void lead(ClusterView view) {
-        clock = clock.lead(LeaseClock.Leadership.of(view, env.self().node()), now());
+        clock = clock().lead(LeaseClock.Leadership.of(view, env.self().node()), now());
     }
 
     void ended() {
@@ -113,7 +119,7 @@ final class LeaseDriver {
     /// Runs periodically, independent of any move in progress. It sends due claims, requests grants, and fences
     /// when the lease expires.
     void round() {
-        if (clock.claimDue(now()) || isPositionDue()) {
+        if (clock().claimDue(now()) || isPositionDue()) {
             claim();
         }
         if (agent.isRegistered()) {

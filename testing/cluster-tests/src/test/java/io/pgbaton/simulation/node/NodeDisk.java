@@ -28,6 +28,9 @@ public final class NodeDisk {
     public NodeState standing = NodeState.NEW;
     /// The file `lease`, which the guard enforces. Null if there is no lease.
     public @Nullable LeaseRecord lease;
+
+    /// The keeper's last renewal.
+    public @Nullable LeaseRecord kept;
     /// The file `view`: the last view that this node read.
     public @Nullable ClusterView view;
 
@@ -101,5 +104,13 @@ public final class NodeDisk {
     /// Returns the agent's state with the higher of its own fence and the guard's.
     public NodeState read() {
         return standing.fence(fenced);
+    }
+
+    String boot() {
+        return "boot-" + bootCount;
+    }
+
+    public LeaseRecord withRenewals(LeaseRecord record) {
+        return kept == null ? record : record.merged(kept);
     }
 }

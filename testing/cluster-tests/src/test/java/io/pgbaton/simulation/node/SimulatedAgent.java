@@ -116,6 +116,10 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         program.then(() -> begin(current));
     }
 
+    public void startKeeper(Program guard) {
+        new SimulatedKeeper(env, guard).run();
+    }
+
     /// Returns the agent's installation ID (rule D2).
     String installation() {
         return String.valueOf(env.host().disk().configured.installation());
