@@ -46,7 +46,7 @@ stop_step() {
 
 # Lets the agent hand over the primary role before the server stops (rule F13).
 announce_stop() {
-    if is_ours && [ -n "$postmaster" ] && printf '' 2>/dev/null >"$state/stopping" >"$state/stop.request"; then
+    if is_ours && [ -f "$data/PG_VERSION" ] && printf '' 2>/dev/null >"$state/stopping" >"$state/stop.request"; then
         next_step handover
     else
         next_step server

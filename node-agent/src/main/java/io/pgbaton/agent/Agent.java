@@ -39,6 +39,7 @@ import io.pgbaton.agent.report.ServerEvents;
 import io.pgbaton.agent.report.StoredFactsUpdater;
 import io.pgbaton.agent.slots.LogicalSlotCopies;
 import io.pgbaton.agent.slots.ReplicationSlots;
+import io.pgbaton.agent.state.AbsenceFile;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseFile;
@@ -107,7 +108,11 @@ final class Agent implements AutoCloseable {
         ProcUptime hostClock = new ProcUptime();
         this.leases = new LeaseState(
                 config.timing().leaseRules(),
-                new LeaseState.Host(hostClock, store, directory.path().toString()),
+                new LeaseState.Host(
+                        hostClock,
+                        store,
+                        directory.path().toString(),
+                        new AbsenceFile(state.path(), directory.path(), node.id())),
                 durable);
         this.decisions = new DecisionLogState(DecisionLog.unread(node.cluster(), node.id()));
         String boot = state.boot(hostClock.boot()).written();

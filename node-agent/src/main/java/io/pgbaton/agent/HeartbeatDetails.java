@@ -70,7 +70,7 @@ record HeartbeatDetails(
         return new AgentReport(
                 leases.rules().heartbeat(),
                 leases.isStopping(),
-                false,
+                leases.isExcused(),
                 false,
                 leases.facts().view().stream()
                         .flatMap(view -> view.members().stream())

@@ -216,6 +216,11 @@ public record NodeEvidence(
         return agent().filter(AgentReport::stopping).isPresent();
     }
 
+    /// Whether the node cannot promise, because the primary may be running without its grants (rule L13).
+    public boolean isExcused() {
+        return agent().filter(AgentReport::excused).isPresent();
+    }
+
     public Optional<ParameterReport> parameters() {
         return Optional.ofNullable(description).map(NodeDescribed::parameters);
     }

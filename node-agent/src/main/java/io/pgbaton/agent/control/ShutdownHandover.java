@@ -5,16 +5,19 @@ import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.move.ClusterContext;
+import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Prepares the cluster for the shutdown of this node (rule F13). The guard creates `stop.request`. The agent renames
+/// Prepares the cluster for the shutdown of this node (rules F13, L13). The guard creates `stop.request`. The agent
+/// renames
 /// it to `stop.accepted`, and deletes that file when the guard may stop the server.
 public final class ShutdownHandover implements Runnable {
 
@@ -46,6 +49,12 @@ public final class ShutdownHandover implements Runnable {
             cluster.heartbeats().publish();
             if (cluster.leases().lease().begun()) {
                 awaitSwitchover();
+            } else {
+                LeaseState leases = cluster.leases();
+                Pause.until(
+                        () -> leases.isAbsenceAcknowledged() || !leases.hasActiveGrant(),
+                        Duration.ofMillis(4 * leases.rules().heartbeat()),
+                        POLL_MILLIS);
             }
             Files.deleteIfExists(accepted);
         } catch (IOException | StateFileException e) {

@@ -56,17 +56,22 @@ final class GrantEndpoint {
         if (grantRequest.position() != null) {
             leases.facts().notePosition(grantRequest.position());
         }
-        Grants.Response result = leases.grant(new Grants.Request(
+        Grants.Request asked = new Grants.Request(
                 grantRequest.term(),
                 grantRequest.view(),
                 grantRequest.from(),
-                Objects.requireNonNullElse(grantRequest.leaseMillis(), 0L)));
+                Objects.requireNonNullElse(grantRequest.leaseMillis(), 0L));
+        Grants.Response result = leases.grant(asked);
         GrantMessage.Response response = new GrantMessage.Response(
                 result.granted(),
                 result.promised(),
                 result.reason(),
                 result.granted() && votesFor.test(grantRequest.term()),
-                grantRequest.leaseMillis());
+                grantRequest.leaseMillis(),
+                Optional.ofNullable(grantRequest.absence())
+                        .filter(_ -> result.granted())
+                        .flatMap(query -> leases.absenceNotice(asked, query))
+                        .orElse(null));
         String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
         return WebResponse.json(200, response)
                 .withHeaders(

@@ -102,7 +102,7 @@ public final class LeaseKeeper implements GrantSender.Listener {
             requestedAt = now;
             update(lease.clock().extendedAlone(sentAt, now));
             for (NodeId node : lease.clock().grantsWanted(now)) {
-                stored.get().member(node).ifPresent(voter -> sender.send(voter, lease.clock(), sentAt, null));
+                stored.get().member(node).ifPresent(voter -> sender.send(voter, lease.clock(), sentAt, null, null));
             }
         }
     }

@@ -57,6 +57,11 @@ public record Grants(long receivedAt, long until) {
         return new Grants(receivedAt, Math.max(until, startedAt + rules.longestGrant(view)));
     }
 
+    /// Returns the grants of a standby whose [Absence] still binds it.
+    public Grants unlimited() {
+        return new Grants(receivedAt, Long.MAX_VALUE);
+    }
+
     /// Whether the last grant has not expired.
     public boolean isActive(long now) {
         return now < until;

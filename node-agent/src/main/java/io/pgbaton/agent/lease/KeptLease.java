@@ -22,7 +22,9 @@ public record KeptLease(LeaseClock clock, long agentUntil) {
         if (!view.isPrimary(self) || !view.term().isAtLeast(agent.term()) || view.version() < agent.view()) {
             return none(rules);
         }
-        LeaseClock known = clock.term().equals(agent.term()) ? clock.merged(agent) : LeaseClock.resumed(rules, agent);
+        LeaseClock known = clock.term().equals(agent.term())
+                ? clock.merged(agent).excusing(agent.excused())
+                : LeaseClock.resumed(rules, agent);
         return new KeptLease(known.lead(LeaseClock.Leadership.of(agent.term(), view, self), now), agent.until());
     }
 

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.policy.PolicyOverrides;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Tracks how long this node may accept writes (rules L1 to L3). It is immutable: each event returns a new
 /// instance. The caller supplies all times, in whole milliseconds of a monotonic clock that includes suspended
@@ -115,7 +116,13 @@ public final class LeaseClock {
                 ? rules
                 : rules.withLength(10 * stored.killBefore()).withLength(stored.length());
         return new LeaseClock(
-                rules, active, new Leadership(stored.term(), 0, Voters.NONE), deadlines, Map.of(), ReceivedGrants.NONE);
+                        rules,
+                        active,
+                        new Leadership(stored.term(), 0, Voters.NONE),
+                        deadlines,
+                        Map.of(),
+                        ReceivedGrants.NONE)
+                .excusing(stored.excused());
     }
 
     /// Switches to `next` after a promotion (rule F7), a newer term for the same primary (rule F10) or a newer view
@@ -142,7 +149,7 @@ public final class LeaseClock {
                     next,
                     kept,
                     Map.of(),
-                    isValid(now) ? granted.retaining(next.voters()) : ReceivedGrants.NONE);
+                    isValid(now) ? granted.retaining(next.voters()).with(ExcusedStandbys.NONE) : ReceivedGrants.NONE);
         }
         boolean newer = next.term().equals(leadership.term()) && next.view() > leadership.view();
         return newer
@@ -214,11 +221,38 @@ public final class LeaseClock {
                 all);
     }
 
-    /// Extends a standalone primary's lease without grants (rule L9). `from` is the current time, rounded down.
+    /// Extends the lease as far as it needs no request: for a standalone primary (rule L9), and with the grants of
+    /// excused
+    /// standbys (rule L13). `from` is the current time, rounded down.
     public LeaseClock extendedAlone(long from, long now) {
-        return leadership.voters().standalone() && isValid(now)
+        LeaseClock next = leadership.voters().standalone() && isValid(now)
                 ? deadlines(new Deadlines(true, kafka, peer, later(extended, from)))
                 : this;
+        for (NodeId standby : granted.excused().nodes()) {
+            next = next.granted(new SentGrantRequest(standby, term(), from, rules.length()), true, now);
+        }
+        return next;
+    }
+
+    /// Applies the notice of absence in a response, or the lack of one (rule L13).
+    public LeaseClock noticed(SentGrantRequest request, Absence.@Nullable Notice notice, long now) {
+        return request.term().equals(term()) && leadership.voters().standbys().contains(request.from())
+                ? with(granted.excused().after(request, notice, now))
+                : this;
+    }
+
+    /// Returns the primary's part of rule L13 for the next request. `inFile` are the excused standbys of the lease
+    /// file.
+    public Absence.Query absenceQuery(NodeId voter, Set<NodeId> inFile, long now) {
+        return granted.excused().queryFor(voter, rules.isOverdue(kafka, now), inFile);
+    }
+
+    LeaseClock excusing(Set<NodeId> standbys) {
+        return with(new ExcusedStandbys(standbys, Map.of()));
+    }
+
+    private LeaseClock with(ExcusedStandbys excused) {
+        return new LeaseClock(configured, rules, leadership, deadlines(), claims, granted.with(excused));
     }
 
     /// Takes over the renewals of another process on this host (rule L12). `other` must be from this boot.
@@ -344,7 +378,8 @@ public final class LeaseClock {
                 dataDirectory,
                 extended,
                 leadership.view(),
-                rules.equals(configured) ? 0 : rules.length());
+                rules.equals(configured) ? 0 : rules.length(),
+                granted.excused().nodes());
     }
 
     @Override
@@ -352,32 +387,5 @@ public final class LeaseClock {
         return begun
                 ? "term " + leadership.term() + ", Kafka route until " + kafka + ", peer route until " + peer
                 : "none";
-    }
-
-    /// The expiry of each voter's latest grant. `votes` are the grants that also count
-    /// towards a majority (rule L8).
-    private record ReceivedGrants(Map<NodeId, Long> granted, Map<NodeId, Long> votes) {
-
-        static final ReceivedGrants NONE = new ReceivedGrants(Map.of(), Map.of());
-
-        ReceivedGrants with(NodeId voter, long until, boolean vote) {
-            return new ReceivedGrants(merged(granted, voter, until), vote ? merged(votes, voter, until) : votes);
-        }
-
-        ReceivedGrants retaining(Voters voters) {
-            return new ReceivedGrants(retained(granted, voters), retained(votes, voters));
-        }
-
-        private static Map<NodeId, Long> merged(Map<NodeId, Long> times, NodeId voter, long until) {
-            Map<NodeId, Long> all = new HashMap<>(times);
-            all.merge(voter, until, Math::max);
-            return Map.copyOf(all);
-        }
-
-        private static Map<NodeId, Long> retained(Map<NodeId, Long> times, Voters voters) {
-            Map<NodeId, Long> all = new HashMap<>(times);
-            all.keySet().retainAll(voters.all());
-            return Map.copyOf(all);
-        }
     }
 }

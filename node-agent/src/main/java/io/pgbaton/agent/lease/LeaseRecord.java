@@ -1,9 +1,13 @@
 package io.pgbaton.agent.lease;
 
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The content of the lease file (rules L6, L7), which the guard enforces and a restarted agent resumes from.
 /// Deadlines are whole milliseconds of `CLOCK_BOOTTIME` in the boot identified by `boot`, or [LeaseClock#NEVER] for
@@ -12,7 +16,7 @@ import java.util.Optional;
 /// `extended` is the deadline of rules L8 and L9. The guard reads only `bus` and `peer`, so the file's `peer` is
 /// the later of this record's `peer` and `extended`, and `full_peer` is this record's `peer`. `view` is the version
 /// that the agent had adopted; a restarted agent never uses an older one (rule M1). `length` is the lease of the
-/// cluster's policy, or zero for the configured one.
+/// cluster's policy, or zero for the configured one. `excused` are the standbys of rule L13.
 public record LeaseRecord(
         String boot,
         Term term,
@@ -22,14 +26,15 @@ public record LeaseRecord(
         String dataDirectory,
         long extended,
         long view,
-        long length) {
+        long length,
+        Set<NodeId> excused) {
 
     public LeaseRecord {
         extended = extended > peer ? extended : LeaseClock.NEVER;
     }
 
     public LeaseRecord(String boot, Term term, long bus, long peer, long killBefore, String dataDirectory) {
-        this(boot, term, bus, peer, killBefore, dataDirectory, LeaseClock.NEVER, 0, 0);
+        this(boot, term, bus, peer, killBefore, dataDirectory, LeaseClock.NEVER, 0, 0, Set.of());
     }
 
     public long until() {
@@ -48,7 +53,8 @@ public record LeaseRecord(
                         dataDirectory,
                         Math.max(extended, other.extended),
                         view,
-                        length)
+                        length,
+                        excused)
                 : this;
     }
 
@@ -58,6 +64,7 @@ public record LeaseRecord(
         boolean same = boot.equals(next.boot)
                 && term.equals(next.term)
                 && view == next.view
+                && excused.equals(next.excused)
                 && killBefore == next.killBefore
                 && dataDirectory.equals(next.dataDirectory);
         long half = Math.max(1, rules.heartbeat() / 2);
@@ -68,7 +75,11 @@ public record LeaseRecord(
     public String format() {
         return "boot=" + boot + "\nterm=" + term + "\nbus=" + bus + "\npeer=" + Math.max(peer, extended)
                 + "\nkill_before=" + killBefore + "\ndata_directory=" + dataDirectory + "\n"
-                + (extended > peer ? "full_peer=" + peer + "\n" : "") + (length > 0 ? "length=" + length + "\n" : "")
+                + (extended > peer ? "full_peer=" + peer + "\n" : "")
+                + (excused.isEmpty()
+                        ? ""
+                        : excused.stream().map(NodeId::toString).collect(Collectors.joining(",", "excused=", "\n")))
+                + (length > 0 ? "length=" + length + "\n" : "")
                 + (view > 0 ? "view=" + view + "\n" : "");
     }
 
@@ -89,7 +100,11 @@ public record LeaseRecord(
                     required(values, "data_directory"),
                     Long.parseLong(required(values, "peer")),
                     Long.parseLong(values.getOrDefault("view", "0")),
-                    Long.parseLong(values.getOrDefault("length", "0"))));
+                    Long.parseLong(values.getOrDefault("length", "0")),
+                    Stream.ofNullable(values.get("excused"))
+                            .flatMap(list -> Stream.of(list.split(",", -1)))
+                            .map(id -> new NodeId(Integer.parseInt(id)))
+                            .collect(Collectors.toSet())));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

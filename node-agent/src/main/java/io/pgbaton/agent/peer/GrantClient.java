@@ -65,7 +65,7 @@ public final class GrantClient implements Runnable, GrantSender.Listener {
             for (NodeId node : wanted) {
                 view().member(node)
                         .ifPresent(voter -> sender.send(
-                                voter, lease, leases.sendTime(), leases.facts().position()));
+                                voter, lease, leases.sendTime(), leases.facts().position(), leases.absenceQuery(node)));
             }
             Pause.millis(leases.rules().heartbeat());
         }
@@ -115,6 +115,7 @@ public final class GrantClient implements Runnable, GrantSender.Listener {
 
     @Override
     public void responded(LeaseClock.SentGrantRequest sent, GrantMessage.Response response) {
+        leases.change((lease, now) -> lease.noticed(sent, response.absence(), now));
         if (!response.granted()) {
             failed(sent.from(), "refused: " + response.why() + " (promised term " + response.promised() + ")");
             return;

@@ -2,6 +2,7 @@ package io.pgbaton.agent.peer;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.agent.lease.Absence;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -37,7 +38,8 @@ public final class GrantMessage {
             @Nullable String boot,
             long number,
             @Nullable PrimaryPosition position,
-            @Nullable Long leaseMillis) {
+            @Nullable Long leaseMillis,
+            Absence.@Nullable Query absence) {
 
         @JsonCreator
         public Request {
@@ -57,7 +59,7 @@ public final class GrantMessage {
                 @Nullable String boot,
                 long number,
                 @Nullable PrimaryPosition position) {
-            this(cluster, term, view, from, nonce, boot, number, position, null);
+            this(cluster, term, view, from, nonce, boot, number, position, null, null);
         }
     }
 
@@ -72,5 +74,6 @@ public final class GrantMessage {
             Term promised,
             @Nullable String why,
             @Nullable Boolean vote,
-            @Nullable Long leaseMillis) {}
+            @Nullable Long leaseMillis,
+            Absence.@Nullable Notice absence) {}
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.peer;
 
+import io.pgbaton.agent.lease.Absence;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
@@ -43,7 +44,12 @@ public final class GrantSender {
     }
 
     /// Requests a grant in the background. `sentAt` must be taken before this call.
-    public void send(ClusterView.Member voter, LeaseClock lease, long sentAt, @Nullable PrimaryPosition position) {
+    public void send(
+            ClusterView.Member voter,
+            LeaseClock lease,
+            long sentAt,
+            @Nullable PrimaryPosition position,
+            Absence.@Nullable Query absence) {
         NodeId node = voter.node();
         if (inFlight.merge(node, 1, Integer::sum) > MAX_IN_FLIGHT) {
             inFlight.merge(node, -1, Integer::sum);
@@ -58,7 +64,8 @@ public final class GrantSender {
                 boot,
                 sequence.incrementAndGet(),
                 position,
-                lease.rules().length());
+                lease.rules().length(),
+                absence);
         // A request that is lost in an interruption must free its slot while a long lease can still be renewed.
         Duration timeout = Duration.ofMillis(Math.min(
                 lease.rules().claimTimeout(),

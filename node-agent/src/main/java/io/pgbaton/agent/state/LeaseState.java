@@ -2,6 +2,7 @@ package io.pgbaton.agent.state;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.WakeUp;
+import io.pgbaton.agent.lease.Absence;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.HeartbeatPace;
@@ -14,12 +15,17 @@ import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The current lease and grants of this node. Readers never wait for the disk. The lease file is written by the
@@ -38,6 +44,8 @@ public final class LeaseState {
     private final Object writeLock = new Object();
     private volatile LeaseClock lease;
     private volatile Grants grants;
+    private volatile @Nullable ClusterView covered;
+    private volatile Set<NodeId> excusedInFile = Set.of();
     private volatile LeaseMargins margins = LeaseMargins.NONE;
     private volatile long expiryReportedUntil;
     private volatile LeaseRules policyRules;
@@ -47,7 +55,13 @@ public final class LeaseState {
     private volatile BooleanSupplier active = () -> true;
 
     /// The host's clock, the lease files, and the data directory of the server that the guard kills.
-    public record Host(HostClock clock, LeaseStore store, String dataDirectory) {}
+    public record Host(HostClock clock, LeaseStore store, String dataDirectory, AbsenceFile absence) {
+
+        /// For a witness, which is never excused.
+        public Host(HostClock clock, LeaseStore store, String dataDirectory) {
+            this(clock, store, dataDirectory, new AbsenceFile(List.of()));
+        }
+    }
 
     public LeaseState(LeaseRules rules, Host host, DurableNodeState durable) {
         this.rules = rules;
@@ -73,6 +87,7 @@ public final class LeaseState {
         LeaseAfterRestart restart = LeaseAfterRestart.from(
                 file, durable.current(), rules, host.clock().boot(), now);
         if (restart instanceof LeaseAfterRestart.Resumed resumed) {
+            excusedInFile = resumed.lease().record(boot(), host.dataDirectory()).excused();
             change(_ -> facts.view().map(view -> resumed.withView(view, now())).orElse(resumed.lease()));
         }
         return restart;
@@ -172,6 +187,7 @@ public final class LeaseState {
         synchronized (promiseLock) {
             grants = grants.coveringStart(startedAt, rules, view);
             policyRules = rules.under(view);
+            covered = view;
         }
     }
 
@@ -241,10 +257,37 @@ public final class LeaseState {
         }
     }
 
+    /// Returns the standby's part of rule L13 for a request that it has granted.
+    public Optional<Absence.Notice> absenceNotice(Grants.Request request, Absence.Query query) {
+        synchronized (promiseLock) {
+            return request.term().isAtLeast(durable.current().promised())
+                    ? host.absence().respond(request, query, stopping)
+                    : Optional.empty();
+        }
+    }
+
+    /// Whether the primary may be running without this node's grants.
+    public boolean isExcused() {
+        ClusterView view = covered;
+        return host.absence()
+                .current()
+                .filter(absence -> view == null || absence.binds(durable.current(), view))
+                .isPresent();
+    }
+
+    public boolean isAbsenceAcknowledged() {
+        return host.absence().isAcknowledged();
+    }
+
+    public Absence.Query absenceQuery(NodeId voter) {
+        return lease.absenceQuery(voter, excusedInFile, now());
+    }
+
     /// Responds to a freeze (rules F3, F4). A promise is on disk when this returns.
     public FreezeReply reply(Decision.Freeze freeze, @Nullable Long receivedMillisAgo) {
         synchronized (promiseLock) {
-            FreezeReply.LeaseContext context = new FreezeReply.LeaseContext(grants, lease, policyRules);
+            FreezeReply.LeaseContext context =
+                    new FreezeReply.LeaseContext(isExcused() ? grants.unlimited() : grants, lease, policyRules);
             FreezeReply reply = FreezeReply.to(freeze, durable.current(), context, receivedMillisAgo, now());
             if (reply instanceof FreezeReply.Promise) {
                 durable.change(state -> state.promise(freeze.term()));
@@ -264,7 +307,10 @@ public final class LeaseState {
             LeaseRecord next = now.record(host.clock().boot(), host.dataDirectory());
             LeaseRecord before = written;
             if (before == null || before.isStale(next, rules)) {
+                excusedInFile = Stream.concat(excusedInFile.stream(), next.excused().stream())
+                        .collect(Collectors.toSet());
                 host.store().write(next);
+                excusedInFile = next.excused();
                 written = next;
             }
         }

@@ -95,6 +95,14 @@ public final class ElectionEvents {
                 || !situation.phaseLasted(situation.rules().lease().dividedBy(2))) {
             return;
         }
+        if (answers.alive().stream().allMatch(node -> situation.of(node).isExcused())) {
+            refuseOnce(
+                    Reason.PRIMARY_MAY_BE_RUNNING,
+                    names(answers.alive()) + " was shut down during a Kafka outage; make sure that "
+                            + situation.primaryName() + " is stopped, then run `" + acceptLoss()
+                            + " --unreachable-stopped`");
+            return;
+        }
         String receiving = names(answers.alive());
         draft.mark(emitted);
         draft.emit(EventDraft.of(

@@ -131,9 +131,10 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
                         && (open.released() || LeaseEndProof.hasCandidateSteppedDown(situation, open)));
     }
 
-    /// Whether the primary needs a grant from none of the standbys that are available.
+    /// Whether the primary needs a grant from none of the standbys that are available, or may have excused one.
     private boolean isPeerRouteOutOfReach() {
-        return standbys().findAny().isPresent() && !new LeaseExtension(situation).canEndPeerRoute();
+        return standbys().anyMatch(node -> situation.of(node).isExcused())
+                || (standbys().findAny().isPresent() && !new LeaseExtension(situation).canEndPeerRoute());
     }
 
     /// Whether only the administrator's confirmation can end the lease (rule P6).
