@@ -29,6 +29,7 @@ import io.pgbaton.cli.member.PrimaryRegisterCommand;
 import io.pgbaton.cli.member.RegisterCommand;
 import io.pgbaton.cli.member.UnregisterCommand;
 import io.pgbaton.cli.node.NodeCheckCommand;
+import io.pgbaton.cli.node.NodeEmergencyPromoteCommand;
 import io.pgbaton.cli.node.NodeReinitCommand;
 import io.pgbaton.cli.node.NodeRejoinCommand;
 import io.pgbaton.cli.node.NodeServiceCommand;
@@ -147,6 +148,7 @@ final class CommandCatalog {
                 new Entry("check", NodeCheckCommand::new),
                 new Entry("rejoin", NodeRejoinCommand::new),
                 new Entry("reinit", NodeReinitCommand::new),
+                new Entry("emergency-promote", NodeEmergencyPromoteCommand::new),
                 new Entry("service", NodeServiceCommand::new),
                 new Entry("enrol", NodeEnrolCommand::new));
         tree.object(

@@ -54,6 +54,7 @@ export const EVENT_TITLES = {
   operation_failed: "Operation failed",
   role_hook_failed: "Role change command failed",
   cluster_removed: "Cluster removed",
+  term_adopted: "Term adopted after an outage",
   synchronous_changed: "Synchronous standbys changed",
   synchronous_degraded: "Synchronous replication degraded",
   decision_explained: "Decision recorded",

@@ -28,6 +28,8 @@ import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.provisional.ProvisionalPrimary;
+import io.pgbaton.agent.provisional.TermExchange;
 import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
@@ -115,6 +117,10 @@ final class Agent implements AutoCloseable {
                         new AbsenceFile(state.path(), directory.path(), node.id())),
                 durable);
         this.decisions = new DecisionLogState(DecisionLog.unread(node.cluster(), node.id()));
+        leases.facts()
+                .view()
+                .filter(view -> view.policy().provisional() != null)
+                .ifPresent(decisions::accept);
         String boot = state.boot(hostClock.boot()).written();
         this.tls = config.local().credentials().map(FleetTls::new);
         this.peers = new PeerHttp(config, tls);
@@ -172,7 +178,8 @@ final class Agent implements AutoCloseable {
                         directory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
-                        decisions::votesFor));
+                        decisions::votesFor,
+                        Optional.of(new TermExchange(server, cluster)::respond)));
     }
 
     void start(Consumer<StateFileException> onFatalError) {
@@ -214,6 +221,11 @@ final class Agent implements AutoCloseable {
         state.recordPorts(config.local().http().port(), config.local().peers().port());
         tls.ifPresent(fleetTls -> threads.startObserver("credentials", fleetTls::watch));
         threads.startWorker("grants", grants);
+        threads.startWorker(
+                "provisional",
+                new ProvisionalPrimary(
+                        new TermExchange(server, cluster),
+                        () -> kafka.statistics().ackAgeMillis()));
         threads.startWorker("shutdown", new ShutdownHandover(state.path(), cluster));
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
         threads.startObserver("speaker", activeAgent);

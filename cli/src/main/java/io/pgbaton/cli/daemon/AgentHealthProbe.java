@@ -1,9 +1,13 @@
 package io.pgbaton.cli.daemon;
 
 import io.pgbaton.cli.client.ServiceTls;
+import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.AgentConf;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.CredentialsDirectory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.NoRouteToHostException;
@@ -51,12 +55,28 @@ public final class AgentHealthProbe {
     }
 
     /// Whether the agent's server may accept writes.
-    boolean isPrimary() {
+    public boolean isPrimary() {
         return status("/primary") == HttpURLConnection.HTTP_OK;
     }
 
+    /// Returns the agent's own report. It requires the node's credentials if it has any.
+    public <T> T report(Class<T> type) {
+        try {
+            HttpURLConnection http = open("/api/v1/node");
+            try (InputStream body = http.getInputStream()) {
+                if (JsonCodec.read(body.readAllBytes(), type) instanceof JsonCodec.Known<T>(T report)) {
+                    return report;
+                }
+                throw new IOException("the response is malformed");
+            }
+        } catch (IOException e) {
+            throw new CommandFailed(
+                    ExitCode.CONNECTION, "cannot query the agent at " + address + ": " + e.getMessage());
+        }
+    }
+
     /// Returns whether the condition became true before `deadline`, a `System.nanoTime()` value.
-    static boolean await(BooleanSupplier condition, long deadline) {
+    public static boolean await(BooleanSupplier condition, long deadline) {
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline || !slept()) {
                 return false;
@@ -75,15 +95,20 @@ public final class AgentHealthProbe {
         }
     }
 
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(address + path).toURL().openConnection();
+        http.setConnectTimeout((int) TIMEOUT.toMillis());
+        http.setReadTimeout((int) TIMEOUT.toMillis());
+        if (http instanceof HttpsURLConnection secure) {
+            tls.secureOnThisHost(secure);
+        }
+        return http;
+    }
+
     private int status(String path) {
         try {
-            HttpURLConnection http =
-                    (HttpURLConnection) URI.create(address + path).toURL().openConnection();
-            http.setConnectTimeout((int) TIMEOUT.toMillis());
-            http.setReadTimeout((int) TIMEOUT.toMillis());
-            if (http instanceof HttpsURLConnection secure) {
-                tls.secureOnThisHost(secure);
-            }
+            HttpURLConnection http = open(path);
             try {
                 return http.getResponseCode();
             } finally {

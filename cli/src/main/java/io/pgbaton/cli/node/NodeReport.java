@@ -66,7 +66,7 @@ record NodeReport(ClusterStatus cluster, NodeStatus node) {
     }
 
     /// Adds the heartbeat details that are available only from the agent.
-    private static void server(List<Line> lines, Heartbeat.Server server) {
+    static void server(List<Line> lines, Heartbeat.Server server) {
         if (server.wal() != null && server.wal().received() != null) {
             lines.add(new Line("Last received LSN", lsn(server.wal().received())));
         }

@@ -20,6 +20,13 @@ final class NodeStatusSelector {
     @Option(names = "--node-name", paramLabel = "NAME", description = "Node name")
     private @Nullable String nodeName;
 
+    boolean selectsLocalNode(Session session) {
+        return nodeName == null
+                && session.localNode()
+                        .filter(local -> nodeId == null || nodeId == local.value())
+                        .isPresent();
+    }
+
     NodeStatus select(ClusterStatus cluster, Session session) {
         if (nodeId != null) {
             Session.nodeIdWithoutName(nodeId, nodeName);

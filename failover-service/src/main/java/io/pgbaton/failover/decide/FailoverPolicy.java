@@ -44,7 +44,7 @@ public final class FailoverPolicy {
         Situation situation = new Situation(state, rules, now, operations);
         DecisionBuilder draft = new DecisionBuilder(situation);
         PolicyRequests.endExpiredPause(situation, draft);
-        if (draft.hasChange()) {
+        if (draft.hasChange() || new TermAdoption(situation, draft).decide()) {
             return draft.result();
         }
         new RefusedAgents(situation, draft).check();

@@ -145,7 +145,7 @@ public final class WhilePromoting {
     }
 
     private void becomeSteady(Heartbeat heartbeat) {
-        ClusterView.Reign reign = ConfirmedReign.of(situation.view().reign(), heartbeat);
+        ClusterView.Reign reign = situation.view().reign().confirmedBy(heartbeat);
         String explanation = situation.primaryName() + " is primary under term " + reign.term();
         draft.change(
                 reign,

@@ -169,7 +169,7 @@ public final class WhileSteady {
                                 .standing()
                                 .term()
                                 .isAtLeast(situation.view().term()))
-                .map(heartbeat -> ConfirmedReign.of(situation.view().reign(), heartbeat))
+                .map(heartbeat -> situation.view().reign().confirmedBy(heartbeat))
                 .ifPresent(reign -> draft.change(
                         reign,
                         situation.view().phase(),

@@ -115,7 +115,9 @@ public final class WhileUnregistered {
         String details = "The decision log had no view of this cluster. Restored version " + view.version()
                 + " with term " + view.term() + " and primary "
                 + view.nameOf(view.primary().orElseThrow()) + ".";
-        draft.write(view, new DecisionBuilder.Justification(Reason.VIEW_RESTORED, details));
+        draft.write(
+                view.with(view.policy().withProvisional(null)),
+                new DecisionBuilder.Justification(Reason.VIEW_RESTORED, details));
         draft.emit(EventDraft.of(EventKind.VIEW_RESTORED, details)
                 .withOccurrence(situation.now().instant().toString())
                 .because(Reason.VIEW_RESTORED));

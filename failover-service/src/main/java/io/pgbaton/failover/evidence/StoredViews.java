@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -47,6 +48,21 @@ public record StoredViews(
         Map<NodeId, Offer> more = new TreeMap<>(offers);
         more.put(offer.node(), new Offer(view, offer.boot(), offer.leaseHeld() && view.isPrimary(offer.node())));
         return new StoredViews(more, recalled);
+    }
+
+    /// Keeps an offer despite the `current` view if it is a provisional view of a later term, from a member (rule T3).
+    public StoredViews withProvisional(ViewOffer offer, ClusterView current) {
+        StoredViews more = with(offer);
+        Offer added = more.offers.get(offer.node());
+        return added != null
+                        && added.view().policy().provisional() != null
+                        && added.view().term().isAbove(current.term())
+                        && Objects.equals(
+                                added.view().reign().systemId(), current.reign().systemId())
+                        && current.member(offer.node()).isPresent()
+                        && current.admits(offer.node(), offer.boot())
+                ? more
+                : this;
     }
 
     /// Whether the agent that `view` registers for `node` has sent an offer.

@@ -37,6 +37,10 @@ public enum EventKind {
     FAILOVER_RESUMED(Severity.NOTICE, "", "automatic failover was resumed, on request or because the pause expired"),
     FAILOVER_ACKNOWLEDGED(Severity.NOTICE, "", "an operator acknowledged the last failover"),
     VIEW_RESTORED(Severity.WARNING, "", "the decision log was lost, and the cluster's view was restored"),
+    TERM_ADOPTED(
+            Severity.WARNING,
+            "",
+            "a primary resumed or was promoted without the failover service, which has adopted its term"),
     CLUSTER_LABELLED(Severity.NOTICE, "", "an operator set or removed cluster labels"),
     CLUSTER_REMOVED(Severity.NOTICE, "", "an operator removed the cluster from the fleet"),
     SYNCHRONOUS_CHANGED(Severity.NOTICE, "", "the set of synchronous standbys changed"),

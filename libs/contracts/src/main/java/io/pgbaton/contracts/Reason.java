@@ -78,6 +78,9 @@ public enum Reason {
     NODE_STOPPING("the node's agent or host was shut down cleanly"),
     RESTART_IN_PLACE("the cluster's policy restarts a failed primary in place"),
     LEASE_EXPIRED("pgbaton stopped the server because it had no valid lease"),
+    RESUMED_BY_PEERS(
+            "the primary resumed with the consent of all other servers while the failover service was unavailable"),
+    EMERGENCY_PROMOTION("an administrator promoted the node on its host, without the failover service"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -230,7 +230,10 @@ public final class MoveLoop {
                         observation.state() == ServerState.NO_DATA
                                 ? server.state().cloned()
                                 : null,
-                        server.state().installation()));
+                        server.state().installation(),
+                        cluster.decisions().isOffline()
+                                ? cluster.leases().facts().view().orElse(null)
+                                : null));
     }
 
     /// Returns zero for a standby that is not expected to stream yet: a restarted delayed standby, or one that is

@@ -27,6 +27,23 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
         return new DecisionLog(self, view, orders, ignored, true);
     }
 
+    /// Returns the log on which a node acts after it has accepted `provisional` (rule T1). Like a lost log, it upholds
+    /// no
+    /// claim and is offered to the failover service.
+    public DecisionLog under(ClusterView provisional) {
+        boolean promoting = provisional.isPrimary(self) && provisional.phase() instanceof Phase.Promoting;
+        // Version 0 keeps the new primary from reporting a synchronous set that it has not verified (rule F5).
+        return new DecisionLog(
+                self,
+                provisional,
+                promoting
+                        ? PendingCommands.NONE.with(
+                                new Decision.Promote(view.cluster(), 0, provisional.term(), self, null))
+                        : PendingCommands.NONE,
+                ignored,
+                true);
+    }
+
     public DecisionLog read(Decision decision) {
         if (!decision.cluster().equals(view.cluster())) {
             return this;

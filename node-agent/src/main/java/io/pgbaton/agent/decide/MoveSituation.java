@@ -2,6 +2,7 @@ package io.pgbaton.agent.decide;
 
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
@@ -77,6 +78,7 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
     /// @param fencedMillisAgo the time since it last fenced a term, or `Long.MAX_VALUE` if it never has
     /// @param cloned the last clone request that it completed
     /// @param installation its installation ID (rule D2)
+    /// @param offlineView its stored view once Kafka has been unavailable for a while, and otherwise null
     public record AgentHistory(
             boolean caughtUp,
             boolean rebuildIncomplete,
@@ -84,7 +86,27 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
             boolean cloneAllowed,
             long fencedMillisAgo,
             @Nullable RequestId cloned,
-            @Nullable String installation) {
+            @Nullable String installation,
+            @Nullable ClusterView offlineView) {
+
+        public AgentHistory(
+                boolean caughtUp,
+                boolean rebuildIncomplete,
+                long answeredFreezes,
+                boolean cloneAllowed,
+                long fencedMillisAgo,
+                @Nullable RequestId cloned,
+                @Nullable String installation) {
+            this(
+                    caughtUp,
+                    rebuildIncomplete,
+                    answeredFreezes,
+                    cloneAllowed,
+                    fencedMillisAgo,
+                    cloned,
+                    installation,
+                    null);
+        }
 
         public AgentHistory(
                 boolean caughtUp,

@@ -24,7 +24,7 @@ public sealed interface PromotionStep {
     /// Sends a claim with a new nonce (rule L1c).
     record Claim() implements PromotionStep {}
 
-    /// Waits for the claim to be read back, a newer decision, or a change in the server's state.
+    /// Waits for the claim or the consent of rule T1, a newer decision, or a change in the server's state.
     record Await() implements PromotionStep {}
 
     /// Records the term on disk and *then* writes the lease file that the guard enforces (rule L6).
@@ -108,6 +108,7 @@ public sealed interface PromotionStep {
         if (!leads) {
             return new Accept();
         }
+
         return begun ? withLease(term, progress) : acquireLease(lease, snapshot.now(), progress);
     }
 

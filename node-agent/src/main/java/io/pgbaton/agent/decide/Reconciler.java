@@ -49,7 +49,9 @@ public final class Reconciler {
             return expired.get();
         }
         if (!situation.history().caughtUp()) {
-            return new Move.Stay("waiting to catch up with the decision log");
+            return new OfflineRules(situation)
+                    .next()
+                    .orElse(new Move.Stay("waiting to catch up with the decision log"));
         }
         Optional<Move> first = new IdentityRules(situation)
                 .refuse()

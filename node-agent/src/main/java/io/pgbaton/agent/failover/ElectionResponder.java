@@ -66,7 +66,7 @@ public final class ElectionResponder {
         try {
             PreopenedSession.Open open = session.acquire();
             steps.stepDone(FreezeAnswer.Step.SERVER);
-            switch (cluster.leases().reply(election, receivedMillisAgo(open.status()))) {
+            switch (reply(election, receivedMillisAgo(open.status()))) {
                 case FreezeReply.Alive(long ago) -> {
                     cluster.reports().report(FreezeAnswer.alive(cluster(), node(), election.term(), ago));
                     steps.defer(FreezeAnswer.Step.HEARING);
@@ -104,10 +104,23 @@ public final class ElectionResponder {
         }
     }
 
+    /// The node may have accepted a provisional view since it read the freeze (rule T1).
+    private FreezeReply reply(Decision.Freeze election, @Nullable Long receivedMillisAgo) {
+        return cluster.leases()
+                .exclusively(() -> cluster.decisions()
+                                .log()
+                                .orders()
+                                .openElection()
+                                .map(Decision.Freeze::term)
+                                .equals(Optional.of(election.term()))
+                        ? cluster.leases().reply(election, receivedMillisAgo)
+                        : new FreezeReply.Ignore());
+    }
+
     /// A stopped server has no position to report (rule F4). The heartbeat shows that this node has stopped
     /// granting the old primary's lease.
     private MoveResult promiseWithoutServer(Decision.Freeze election) {
-        if (cluster.leases().reply(election, null) instanceof FreezeReply.Promise) {
+        if (reply(election, null) instanceof FreezeReply.Promise) {
             cluster.heartbeats().publish();
             return MoveResult.DONE;
         }

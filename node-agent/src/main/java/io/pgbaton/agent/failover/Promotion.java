@@ -33,6 +33,9 @@ public final class Promotion {
     private static final Logger LOG = LoggerFactory.getLogger(Promotion.class);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
+    /// Replaces the claim timeout in a provisional term, which may wait for unreachable servers (rule T2).
+    private static final long CONSENT_TIMEOUT_MILLIS = 15_000;
+
     private final ServerContext server;
     private final ClusterContext cluster;
     private final PreopenedSession session;
@@ -118,7 +121,11 @@ public final class Promotion {
         }
 
         private long nextClaimDeadline() {
-            return cluster.leases().now() + cluster.leases().rules().claimTimeout();
+            boolean provisional = cluster.decisions().log().view().policy().provisional() != null;
+            return cluster.leases().now()
+                    + (provisional
+                            ? CONSENT_TIMEOUT_MILLIS
+                            : cluster.leases().rules().claimTimeout());
         }
 
         private PromotionStep.Snapshot snapshot() {
@@ -223,6 +230,7 @@ public final class Promotion {
         }
 
         private void poll() throws SQLException, IOException {
+
             // Each query takes a millisecond of CPU time away from the promotion.
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {

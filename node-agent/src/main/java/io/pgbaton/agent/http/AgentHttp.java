@@ -4,6 +4,7 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.peer.Reachability;
+import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.tls.FleetTls;
@@ -13,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -34,7 +36,20 @@ public final class AgentHttp implements AutoCloseable {
             DataDirectory directory,
             LeaseState leases,
             Reachability reachability,
-            Predicate<Term> votesFor) {}
+            Predicate<Term> votesFor,
+            Optional<Function<TermMessage.Request, TermMessage.Response>> consent) {
+
+        /// For a witness, which takes no part in provisional terms.
+        public Sources(
+                Supplier<AgentNodeStatus> nodeStatus,
+                Supplier<AgentKafka.Statistics> kafkaMetrics,
+                DataDirectory directory,
+                LeaseState leases,
+                Reachability reachability,
+                Predicate<Term> votesFor) {
+            this(nodeStatus, kafkaMetrics, directory, leases, reachability, votesFor, Optional.empty());
+        }
+    }
 
     public AgentHttp(AgentConfig config, Optional<FleetTls> tls, Sources sources) {
         this.local = config.local();

@@ -40,11 +40,11 @@ final class GrantEndpoint {
             return refuse(400, "expected {\"cluster\",\"term\",\"view\",\"from\"}");
         }
         return proof.matchesNode(grantRequest.from())
-                ? grant(request.body(), grantRequest)
+                ? grant(proof, request.body(), grantRequest)
                 : refuse(403, "the client certificate does not belong to node " + grantRequest.from());
     }
 
-    private WebResponse grant(String body, GrantMessage.Request grantRequest) {
+    private WebResponse grant(PeerAuthentication proof, String body, GrantMessage.Request grantRequest) {
         AgentConfig.Node self = config.node();
         if (!grantRequest.cluster().equals(self.cluster())
                 || grantRequest.from().equals(self.id())) {
@@ -72,14 +72,7 @@ final class GrantEndpoint {
                         .filter(_ -> result.granted())
                         .flatMap(query -> leases.absenceNotice(asked, query))
                         .orElse(null));
-        String json = new String(JsonCodec.write(response), StandardCharsets.UTF_8);
-        return WebResponse.json(200, response)
-                .withHeaders(
-                        config.local().secret().isSet()
-                                ? Map.of(
-                                        GrantMessage.SIGNATURE,
-                                        config.local().secret().sign(GrantMessage.PATH, body, json))
-                                : Map.of());
+        return proof.signedResponse(GrantMessage.PATH, body, response);
     }
 
     private static WebResponse refuse(int status, String reason) {

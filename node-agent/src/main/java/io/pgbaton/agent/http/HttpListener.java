@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.tls.FleetTls;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -41,6 +42,9 @@ public final class HttpListener implements AutoCloseable {
     private static final int MAX_HEADER_BYTES = 8_192;
     private static final int MAX_LINE_BYTES = 4_096;
     private static final int MAX_BODY_BYTES = 4_096;
+
+    /// A provisional view is as large as a view in Kafka.
+    private static final int MAX_VIEW_BYTES = 1 << 19;
     private static final int CHUNK_BYTES = 65_536;
     private static final long SWEEP_MILLIS = 500;
 
@@ -127,13 +131,15 @@ public final class HttpListener implements AutoCloseable {
         }
         Buffer body = Buffer.buffer();
         request.handler(chunk -> {
-            if (body.length() <= MAX_BODY_BYTES) {
+            if (body.length() <= bodyLimit(request)) {
                 body.appendBuffer(chunk);
             }
         });
         request.endHandler(_ -> {
-            if (body.length() > MAX_BODY_BYTES) {
-                send(request, WebResponse.text(413, "the request body must not exceed " + MAX_BODY_BYTES + " bytes\n"));
+            if (body.length() > bodyLimit(request)) {
+                send(
+                        request,
+                        WebResponse.text(413, "the request body must not exceed " + bodyLimit(request) + " bytes\n"));
             } else {
                 dispatch(request, body.toString(StandardCharsets.UTF_8));
             }
@@ -208,5 +214,11 @@ public final class HttpListener implements AutoCloseable {
             LOG.debug("Failed to close the listener on port {}: {}", port(), e.getMessage());
         }
         vertx.close();
+    }
+
+    private int bodyLimit(HttpServerRequest request) {
+        return routes instanceof PeerRoutes && TermMessage.PATH.equals(request.path())
+                ? MAX_VIEW_BYTES
+                : MAX_BODY_BYTES;
     }
 }

@@ -1,8 +1,13 @@
 package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.peer.GrantMessage;
+import io.pgbaton.agent.tls.ClusterSecret;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.Identity;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 
 /// Authenticates a grant or WAL request as coming from an agent of this cluster. The caller must pass every
@@ -37,6 +42,21 @@ record PeerAuthentication(AgentConfig config, Optional<Identity> caller, Optiona
     boolean matchesNode(NodeId node) {
         return config.local().credentials().isEmpty()
                 || node().filter(node::equals).isPresent();
+    }
+
+    /// Returns `response` as JSON. With `cluster_secret`, its signature also covers the request.
+    WebResponse signedResponse(String path, String requestBody, Object response) {
+        ClusterSecret secret = config.local().secret();
+        return WebResponse.json(200, response)
+                .withHeaders(
+                        secret.isSet()
+                                ? Map.of(
+                                        GrantMessage.SIGNATURE,
+                                        secret.sign(
+                                                path,
+                                                requestBody,
+                                                new String(JsonCodec.write(response), StandardCharsets.UTF_8)))
+                                : Map.of());
     }
 
     private Optional<NodeId> node() {

@@ -2,6 +2,7 @@ package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.peer.GrantMessage;
+import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.peer.WalTailRequest;
 import java.io.IOException;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class PeerRoutes implements WebRoutes {
     @Override
     public boolean mayBlock(WebRequest request) {
         return switch (request.path()) {
-            case GrantMessage.PATH, WalTailRequest.PATH, PublicRoutes.REACH -> true;
+            case GrantMessage.PATH, TermMessage.PATH, WalTailRequest.PATH, PublicRoutes.REACH -> true;
             default -> false;
         };
     }
@@ -41,6 +42,11 @@ final class PeerRoutes implements WebRoutes {
         }
         if (request.method().equals("POST") && request.path().equals(GrantMessage.PATH)) {
             return grants.handle(request);
+        }
+        if (request.method().equals("POST")
+                && request.path().equals(TermMessage.PATH)
+                && sources.consent().isPresent()) {
+            return new TermEndpoint(config, sources.consent().get()).handle(request);
         }
         if (!PublicRoutes.METHODS.contains(request.method())) {
             return WebResponse.text(405, "");

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// A lease has three stages:
 ///
 /// - *None*: there is no term.
-/// - *Candidate*: there is a term but no lease. Only a claim that is read back starts the lease; acknowledgements
-///   and grants do not.
+/// - *Candidate*: there is a term but no lease. Only a claim that is read back or the consent of rule T1 starts
+///   the lease; acknowledgements and grants do not.
 /// - *Begun*: valid until the deadline of either route. Once both have passed, nothing renews it, and [#none]
 ///   follows after the node has fenced itself.
 ///
@@ -190,6 +190,19 @@ public final class LeaseClock {
         boolean begins = valid && now < sentAt + rules.length() && (!begun || isValid(now));
         Deadlines next = begins ? new Deadlines(true, later(kafka, sentAt), peer, extended) : deadlines();
         return new LeaseClock(configured, rules, leadership, next, begins ? Map.of() : others, granted);
+    }
+
+    /// Starts the lease of a provisional term, for which the consent of every required node counts as its grant (rule
+    /// T1).
+    /// `sentAt` precedes all of those requests.
+    public LeaseClock consented(Term term, long sentAt, long now) {
+        long until = sentAt + Math.min(rules.length(), configured.length());
+        Voters voters = leadership.voters();
+        boolean begins = !begun
+                && term.equals(term())
+                && now < (sentAt + until) / 2
+                && (voters.standalone() || !voters.standbys().isEmpty());
+        return begins ? deadlines(new Deadlines(true, NEVER, until, NEVER)) : this;
     }
 
     /// Applies a follower's grant (rule L2). The peer route is valid until L after the earliest of the followers'

@@ -171,7 +171,7 @@ public final class PeerHttp {
         }
     }
 
-    static String describe(IOException e) {
+    public static String describe(IOException e) {
         return switch (e) {
             case SocketTimeoutException _ -> "timed out";
             case UnknownHostException _ -> "unknown host";

@@ -15,6 +15,7 @@ public final class StoredFactsUpdater implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredFactsUpdater.class);
     private static final long OFFER_EVERY_MILLIS = 5_000;
+    private static final long PROVISIONAL_OFFER_MILLIS = 1_000;
 
     private final LeaseState leases;
     private final DecisionLogState decisions;
@@ -69,14 +70,16 @@ public final class StoredFactsUpdater implements Runnable {
                 leases.facts().view(),
                 heartbeats.last().beat().boot(),
                 leases.lease().isValid(now));
-        if (offer.isPresent() && !offering) {
+        boolean provisional = log.view().policy().provisional() != null;
+        if (offer.isPresent() && !offering && !provisional) {
             LOG.warn("The decision log has no view of this cluster. Offering the stored view to the failover service.");
         } else if (offer.isEmpty() && offering) {
             LOG.info(
                     "The decision log has a view of this cluster again: version {}.",
                     log.view().version());
         }
-        if (offer.isPresent() && (!offering || now - offeredAt >= OFFER_EVERY_MILLIS)) {
+        if (offer.isPresent()
+                && (!offering || now - offeredAt >= (provisional ? PROVISIONAL_OFFER_MILLIS : OFFER_EVERY_MILLIS))) {
             offeredAt = now;
             reports.report(offer.get());
         }

@@ -1,6 +1,8 @@
 package io.pgbaton.agent.state;
 
 import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.OfflineRules;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
 import java.time.Duration;
@@ -16,6 +18,8 @@ public final class DecisionLogState {
     private volatile long urgency;
     private volatile boolean caughtUp;
     private volatile @Nullable Term votesFrom;
+    private volatile @Nullable ClusterView provisional;
+    private final long startedAt = System.nanoTime();
     private long serveReadAt;
 
     public DecisionLogState(DecisionLog log) {
@@ -23,15 +27,32 @@ public final class DecisionLogState {
     }
 
     public synchronized void read(Decision decision) {
-        DecisionLog before = log;
-        log = before.read(decision);
+        DecisionLog before = log();
+        log = log.read(decision);
+        ClusterView accepted = provisional;
+        if (accepted != null && log.view().term().isAtLeast(accepted.term())) {
+            provisional = null;
+        }
         if (decision instanceof Decision.Serve) {
             serveReadAt = System.nanoTime();
         }
-        boolean urgent = !Objects.equals(before.orders(), log.orders())
-                || !before.view().term().equals(log.view().term())
-                || !before.view().primary().equals(log.view().primary());
-        if (urgent) {
+        noteUrgency(before);
+    }
+
+    /// Acts on `view` until the decision log has reached its term (rule T1).
+    public synchronized void accept(ClusterView view) {
+        if (view.term().isAbove(log.view().term())) {
+            DecisionLog before = log();
+            provisional = view;
+            noteUrgency(before);
+        }
+    }
+
+    private void noteUrgency(DecisionLog before) {
+        DecisionLog after = log();
+        if (!Objects.equals(before.orders(), after.orders())
+                || !before.view().term().equals(after.view().term())
+                || !before.view().primary().equals(after.view().primary())) {
             urgency = urgency + 1;
         }
     }
@@ -77,12 +98,19 @@ public final class DecisionLogState {
         return Optional.ofNullable(log.orders().serve()).filter(_ -> System.nanoTime() - serveReadAt > age.toNanos());
     }
 
+    /// Whether the node may act on [#log].
     public boolean isCaughtUp() {
-        return caughtUp;
+        return caughtUp || (provisional != null && isOffline());
+    }
+
+    /// Whether this agent has been unable to read the decision log since its start.
+    public boolean isOffline() {
+        return !caughtUp && (System.nanoTime() - startedAt) / 1_000_000 >= OfflineRules.KAFKA_TIMEOUT_MILLIS;
     }
 
     public DecisionLog log() {
-        return log;
+        ClusterView accepted = provisional;
+        return accepted == null ? log : log.under(accepted);
     }
 
     public long urgency() {

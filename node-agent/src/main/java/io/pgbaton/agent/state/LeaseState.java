@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -281,6 +282,13 @@ public final class LeaseState {
 
     public Absence.Query absenceQuery(NodeId voter) {
         return lease.absenceQuery(voter, excusedInFile, now());
+    }
+
+    /// Runs `action` while no grant or promise can be made.
+    public <T> T exclusively(Supplier<T> action) {
+        synchronized (promiseLock) {
+            return action.get();
+        }
     }
 
     /// Responds to a freeze (rules F3, F4). A promise is on disk when this returns.

@@ -181,7 +181,17 @@ public final class Membership {
             return !isDetached(member.node());
         }
         return node.lastHeartbeat().filter(this::followsCurrentPrimary).isPresent()
+                && isKnownToPrimary(member.node())
                 && situation.isReporting(member.node());
+    }
+
+    /// A primary that resumes without this service asks only the servers in its stored view (rule T1).
+    private boolean isKnownToPrimary(NodeId node) {
+        return situation
+                .of(situation.primary())
+                .agent()
+                .filter(agent -> !agent.storedMembers().contains(node))
+                .isEmpty();
     }
 
     private boolean followsCurrentPrimary(LastHeartbeat last) {
@@ -262,6 +272,7 @@ public final class Membership {
 
     private ClusterView.Member boundToThisTerm(ClusterView.Member member) {
         boolean bound = !member.electable()
+                && isKnownToPrimary(member.node())
                 && !new StandbySite(situation).excludes(member.node())
                 && !situation.view().isPrimary(member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER

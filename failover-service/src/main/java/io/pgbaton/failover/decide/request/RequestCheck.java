@@ -13,7 +13,8 @@ import java.util.Optional;
 public record RequestCheck(Situation situation) {
 
     public Feasibility check(Request.Wish wish) {
-        if (situation.evidence().storedViews().newest().isPresent()) {
+        if (situation.view().version() == 0
+                && situation.evidence().storedViews().newest().isPresent()) {
             return Feasibility.notYet("the decision log was lost, and the view of this cluster is not restored yet");
         }
         return switch (wish) {

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
@@ -48,8 +49,8 @@ public record ClusterState(
 
     /// A heartbeat from the primary includes the view version that it has adopted (rule M1).
     private ClusterState reported(Report report, MonotonicTime now) {
-        if (report instanceof ViewOffer && view.version() > 0) {
-            return this;
+        if (report instanceof ViewOffer offer && view.version() > 0) {
+            return with(evidence.with(evidence.storedViews().withProvisional(offer, view)));
         }
         if (!isValid(report)) {
             return new ClusterState(view, leaseHistory, evidence.withSecondAgent(report, now), memory);
@@ -142,6 +143,10 @@ public record ClusterState(
         ClusterEvidence known = view.version() == 0
                 ? withoutUnregisteredAgents(change.view(), now)
                 : withReplacedAgents(change.view(), now);
+        if (change.reason() == Reason.RESUMED_BY_PEERS || change.reason() == Reason.EMERGENCY_PROMOTION) {
+            // its lease began without a claim (rule T3)
+            known = known.claimed(change.view().primary().orElseThrow(), now);
+        }
         Phase next = change.view().phase();
         ServiceMemory carried = next.equals(view.phase()) ? memory : memory.phaseEntered(now);
         boolean opened = next instanceof Phase.Freezing && !(view.phase() instanceof Phase.Freezing);

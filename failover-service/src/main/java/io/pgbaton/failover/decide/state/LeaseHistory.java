@@ -123,6 +123,9 @@ public record LeaseHistory(
             // the decision log was lost, or its start has expired
             return new LeaseHistory(true, UNKNOWN.older, List.of(version), inheritedAtStart(next, reason), null);
         }
+        if (reason == Reason.EMERGENCY_PROMOTION) {
+            return new LeaseHistory(true, UNKNOWN.older, List.of(version), inheritedAtStart(next, reason), null);
+        }
         if (next.wasRemoved() || isRegistration(before, next)) {
             // the earlier commits are discarded (rule C1), and an adopted server may have been writable all the time
             return new LeaseHistory(false, UNKNOWN.older, List.of(version));
@@ -132,10 +135,12 @@ public record LeaseHistory(
         }
         LeaseHistory extended =
                 with(version).adopted(next.policy().leaseTerms().acknowledged()).inheritIfPromoting(next);
+        // the agents may have started the lease of such a term without a claim (rule T1)
+        boolean mayHaveBegun = reason == Reason.RESUMED_BY_PEERS || reason == Reason.PRIMARY_CAME_BACK;
         return before.term().equals(next.term())
                 ? extended
                 : new LeaseHistory(
-                        false, claimed ? before.term() : older, extended.versions, extended.inherited, position);
+                        mayHaveBegun, claimed ? before.term() : older, extended.versions, extended.inherited, position);
     }
 
     /// Nothing records the sets that preceded the first view. If they may still apply, only the primary is certain

@@ -24,7 +24,8 @@ public record ClusterPolicy(
         @Nullable StandingOrders orders,
         @Nullable Lease lease,
         @Nullable ManagedState managed,
-        @Nullable PolicyDefaults defaults) {
+        @Nullable PolicyDefaults defaults,
+        @Nullable Provisional provisional) {
 
     public static final ClusterPolicy NONE = new ClusterPolicy(null, null, null, null);
 
@@ -64,7 +65,7 @@ public record ClusterPolicy(
             @Nullable StandingOrders orders,
             @Nullable Lease lease,
             @Nullable ManagedState managed) {
-        this(pause, synchronous, lastFailover, orders, lease, managed, null);
+        this(pause, synchronous, lastFailover, orders, lease, managed, null, null);
     }
 
     /// A pause of all automatic actions. A null `until` means that it lasts until an operator resumes.
@@ -140,6 +141,11 @@ public record ClusterPolicy(
         }
     }
 
+    /// Marks a view on which the agents have agreed without the failover service (rules T1 to T3).
+    ///
+    /// @param forcedBy the administrator who chose its primary in an emergency, or null if the same primary resumed
+    public record Provisional(@Nullable String forcedBy) {}
+
     public Lease leaseTerms() {
         return lease == null ? Lease.NONE : lease;
     }
@@ -169,30 +175,34 @@ public record ClusterPolicy(
     }
 
     public ClusterPolicy with(@Nullable Pause other) {
-        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed, defaults);
+        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed, defaults, provisional);
     }
 
     public ClusterPolicy with(@Nullable Synchronous other) {
-        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults);
+        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults, provisional);
     }
 
     public ClusterPolicy with(LastFailover other) {
-        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults);
+        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults, provisional);
     }
 
     public ClusterPolicy with(StandingOrders other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed, defaults);
+        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed, defaults, provisional);
     }
 
     public ClusterPolicy with(Lease other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed, defaults);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed, defaults, provisional);
     }
 
     public ClusterPolicy with(ManagedState other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other, defaults);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other, defaults, provisional);
     }
 
     public ClusterPolicy with(PolicyDefaults other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, other);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, other, provisional);
+    }
+
+    public ClusterPolicy withProvisional(@Nullable Provisional other) {
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, defaults, other);
     }
 }

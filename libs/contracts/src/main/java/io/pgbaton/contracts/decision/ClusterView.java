@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.text.Labels;
 import io.pgbaton.contracts.text.Traceparent;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The failover service's stored state of one cluster. `version` increases by one with each change. A null `policy`
@@ -86,6 +88,31 @@ public record ClusterView(
             this(term, primary, systemId, timeline, List.of(), null);
         }
 
+        /// Completes this record with the system identifier and timeline from the new primary's heartbeat.
+        public Reign confirmedBy(Heartbeat heartbeat) {
+            Heartbeat.Wal wal = heartbeat.server().wal();
+            Timeline current = wal == null ? timeline : wal.timeline();
+            return new Reign(
+                    term,
+                    heartbeat.node(),
+                    systemId == null ? heartbeat.server().systemId() : systemId,
+                    current,
+                    openedWith(current),
+                    current == null ? before : null);
+        }
+
+        /// Drops the timelines that other terms opened with this number or a higher one (rule R4). A reaffirmed primary
+        /// keeps its timeline and opens none (rule F10).
+        private List<Opened> openedWith(@Nullable Timeline current) {
+            return current == null || current.equals(timeline)
+                    ? opened
+                    : Stream.concat(
+                                    opened.stream()
+                                            .filter(entry -> entry.timeline().compareTo(current) < 0),
+                                    Stream.of(new Opened(current, term)))
+                            .toList();
+        }
+
         /// Returns the node that, once fenced, has all WAL written so far: this primary if it was seen running,
         /// otherwise the previous one. Empty before the first primary.
         public Optional<Held> held() {
@@ -118,6 +145,17 @@ public record ClusterView(
     /// Whether an operator removed this cluster, and no primary has been registered since (rule C2).
     public boolean wasRemoved() {
         return version > 0 && phase instanceof Phase.Unregistered;
+    }
+
+    /// Returns the same version with another policy.
+    public ClusterView with(ClusterPolicy other) {
+        return new ClusterView(cluster, version, reign, phase, members, other, traceparent);
+    }
+
+    public List<Member> servers() {
+        return members.stream()
+                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
+                .toList();
     }
 
     public Term term() {

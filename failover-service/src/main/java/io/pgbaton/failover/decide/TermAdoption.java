@@ -1,0 +1,109 @@
+package io.pgbaton.failover.decide;
+
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.failover.decide.election.ElectionCommands;
+import io.pgbaton.failover.decide.state.DecisionBuilder;
+import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.Milestone;
+import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.decide.state.SwitchoverEvents;
+import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.NodeEvidence;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Adopts a term on which the agents agreed while this service was unavailable (rule T3). Those agents ignore every
+/// decision of an earlier term.
+record TermAdoption(Situation situation, DecisionBuilder draft) {
+
+    /// How long an offer may follow the first heartbeat of its term.
+    private static final Duration OFFER_TIMEOUT = Duration.ofSeconds(10);
+
+    /// Returns whether all other decisions must wait.
+    boolean decide() {
+        ClusterView view = situation.view();
+        if (view.primary().isEmpty()) {
+            return false;
+        }
+        Optional<ClusterView> offered =
+                situation.evidence().storedViews().newest().filter(this::isAdoptable);
+        offered.ifPresent(this::adopt);
+        return offered.isPresent()
+                || (isOfferExpected() && !draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT));
+    }
+
+    private boolean isOfferExpected() {
+        return situation.view().members().stream()
+                .flatMap(member -> situation.of(member.node()).heartbeat().stream())
+                .anyMatch(heartbeat ->
+                        heartbeat.standing().term().isAbove(situation.view().term()));
+    }
+
+    /// An emergency promotion replaces the view's primary only if that node has agreed or is gone.
+    private boolean isAdoptable(ClusterView offered) {
+        NodeEvidence primary = situation.of(situation.primary());
+        boolean agreed = !primary.is(NodeCondition.WRITABLE)
+                && primary.hasPromisedAbove(new Term(offered.term().value() - 1));
+        return offered.isPrimary(situation.primary())
+                || (forcedBy(offered).isPresent()
+                        && offered.primary().filter(situation::isServer).isPresent()
+                        && (agreed || situation.lease().hasEnded()));
+    }
+
+    private static Optional<String> forcedBy(ClusterView offered) {
+        return Optional.ofNullable(offered.policy().provisional()).map(ClusterPolicy.Provisional::forcedBy);
+    }
+
+    private void adopt(ClusterView offered) {
+        ClusterView view = situation.view();
+        NodeId primary = offered.primary().orElseThrow();
+        Optional<String> forcedBy = forcedBy(offered);
+        Reason reason = forcedBy.isPresent() ? Reason.EMERGENCY_PROMOTION : Reason.RESUMED_BY_PEERS;
+        String details = "Adopted term " + offered.term() + ", in which "
+                + forcedBy.map(by -> by + " promoted " + view.nameOf(primary) + " in an emergency")
+                        .orElse(view.nameOf(primary) + " resumed as the primary");
+        ClusterPolicy.Lease terms = view.policy().leaseTerms();
+        ClusterPolicy policy = view.policy()
+                .with(new ClusterPolicy.Lease(
+                        terms.graceMillis(),
+                        terms.witnesses(),
+                        terms.standalone() || offered.policy().leaseTerms().standalone(),
+                        terms.acknowledged()));
+        draft.setPolicy(
+                forcedBy.isPresent()
+                        ? policy.with(offered.policy().synchronous())
+                                .with(offered.policy().leaseTerms())
+                        : policy);
+        List<ClusterView.Member> members = view.members().stream()
+                .map(member -> forcedBy.isPresent()
+                        ? new ClusterView.Member(
+                                member.node(), member.profile(), member.node().equals(primary), null)
+                        : member)
+                .toList();
+        draft.change(
+                offered.reign(),
+                new Phase.Promoting(situation.primary(), reason, null),
+                members,
+                new DecisionBuilder.Justification(reason, details));
+        draft.emit(EventDraft.of(EventKind.TERM_ADOPTED, details).about(primary).because(reason));
+        SwitchoverEvents.fail(draft, openRequest(), reason);
+        ElectionCommands.sendPromote(situation, draft, offered.term(), new ElectionCommands.Target(primary, null));
+    }
+
+    private Phase.@Nullable Switchover openRequest() {
+        return switch (situation.view().phase()) {
+            case Phase.Stopping stopping -> stopping.switchover();
+            case Phase.Freezing freezing -> freezing.switchover();
+            case Phase.Promoting promoting -> promoting.switchover();
+            case Phase.Steady _, Phase.Halted _, Phase.Unregistered _ -> null;
+        };
+    }
+}
