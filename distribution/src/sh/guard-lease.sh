@@ -48,8 +48,12 @@ arm() {
 # The state test, at each look; says how long to the next one at most (`left` and `poll`). The server was looked at before
 # the lease is read: the agent writes the lease before it promotes, so that a server seen writable has its lease by now.
 enforce_lease() {
+    was_detached=''
+    [ ! -e "$state/detached" ] || was_detached=yes
     read_lease
     left=$POLL poll=$POLL
+    # The agent creates this file before it removes the lease, and deletes it after writing one (rule C3).
+    [ -z "$was_detached" ] && [ ! -e "$state/detached" ] || return 0
     if [ "$lease" = held ]; then
         poll=$HELD
         deadline=$bus

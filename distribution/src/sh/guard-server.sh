@@ -146,7 +146,7 @@ kill_server() {
 
 # Rule L5. PostgreSQL deletes the file when a promotion ends. A directory that is empty or being filled has no server.
 keep_standby_signal() {
-    if [ -e "$data/standby.signal" ] || [ ! -f "$data/PG_VERSION" ]; then
+    if [ -e "$data/standby.signal" ] || [ ! -f "$data/PG_VERSION" ] || [ -e "$state/detached" ]; then
         return 0
     fi
     if (umask 077 && printf '' >"$data/standby.signal") 2>/dev/null; then

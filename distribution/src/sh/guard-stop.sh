@@ -15,7 +15,17 @@ ask_stop() {
 
 # A server that pgbaton never started and never held a lease of is somebody else's: it is left alone.
 is_ours() {
+    if [ -e "$state/detached" ]; then
+        is_in_own_unit
+        return
+    fi
     [ -e "$state/armed" ] || [ -e "$state/started" ]
+}
+
+# systemd kills what remains in the unit, so a detached server that pgbaton-release could not move is shut down cleanly.
+is_in_own_unit() {
+    [ "$PPID" -eq 1 ] && [ -n "${INVOCATION_ID:-}" ] && [ -n "$postmaster" ] || return 1
+    unit=`apart grep -om 1 '/[^/]*\.service' "/proc/$$/cgroup"` && apart grep -qF "$unit" "/proc/$postmaster/cgroup"
 }
 
 stop_step() {
@@ -46,7 +56,8 @@ stop_step() {
 
 # Lets the agent hand over the primary role before the server stops (rule F13).
 announce_stop() {
-    if is_ours && [ -f "$data/PG_VERSION" ] && printf '' 2>/dev/null >"$state/stopping" >"$state/stop.request"; then
+    if is_ours && [ -f "$data/PG_VERSION" ] && [ ! -e "$state/detached" ] &&
+        printf '' 2>/dev/null >"$state/stopping" >"$state/stop.request"; then
         next_step handover
     else
         next_step server

@@ -4,7 +4,9 @@ import io.pgbaton.cli.CommandTree.Entry;
 import io.pgbaton.cli.adopt.AdoptCommand;
 import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
+import io.pgbaton.cli.cluster.ClusterAttachCommand;
 import io.pgbaton.cli.cluster.ClusterCleanupCommand;
+import io.pgbaton.cli.cluster.ClusterDetachCommand;
 import io.pgbaton.cli.cluster.ClusterEventCommand;
 import io.pgbaton.cli.cluster.ClusterExplainCommand;
 import io.pgbaton.cli.cluster.ClusterHistoryCommand;
@@ -118,6 +120,8 @@ final class CommandCatalog {
                 new Entry("label", ClusterLabelCommand::new),
                 new Entry("acknowledge", ClusterAcknowledgeCommand::new),
                 new Entry("accept-loss", ClusterAcceptLossCommand::new),
+                new Entry("detach", ClusterDetachCommand::new),
+                new Entry("attach", ClusterAttachCommand::new),
                 new Entry("remove", ClusterRemoveCommand::new));
         tree.object(
                 "completion",

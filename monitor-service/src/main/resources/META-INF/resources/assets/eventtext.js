@@ -54,6 +54,8 @@ export const EVENT_TITLES = {
   operation_failed: "Operation failed",
   role_hook_failed: "Role change command failed",
   cluster_removed: "Cluster removed",
+  cluster_detached: "Cluster detached",
+  cluster_attached: "Cluster attached",
   term_adopted: "Term adopted after an outage",
   synchronous_changed: "Synchronous standbys changed",
   synchronous_degraded: "Synchronous replication degraded",
@@ -120,6 +122,8 @@ const REQUEST_PHRASES = {
   "label-cluster": () => "a label change",
   "reregister-primary": (node) => `forced registration of ${node} as the primary`,
   "remove-cluster": () => "removal of the cluster",
+  "detach-cluster": () => "detachment of the cluster",
+  "attach-cluster": () => "attachment of the cluster",
 };
 
 /**

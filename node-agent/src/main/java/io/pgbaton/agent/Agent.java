@@ -149,7 +149,7 @@ final class Agent implements AutoCloseable {
         this.kafka = new AgentKafka(
                 config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
         HeartbeatDetails details = new HeartbeatDetails(
-                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, leases, this::condition);
+                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, leases, state, this::condition);
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, details),
@@ -186,7 +186,7 @@ final class Agent implements AutoCloseable {
         emit(EventKind.AGENT_START, "Agent of node " + config.node().name() + " started");
         config.securityWarnings().forEach(warning -> emit(EventKind.CONFIG_INSECURE, warning));
         // A resumed lease is about to expire, so renew it before starting most other work (rule V2).
-        LeaseAfterRestart restart = leases.restart();
+        LeaseAfterRestart restart = state.isDetached() ? new LeaseAfterRestart.NoLease() : leases.restart();
         kafka.startReports();
         boolean renews = restart instanceof LeaseAfterRestart.Resumed && observer.observeWithoutSql();
         if (renews) {

@@ -8,6 +8,7 @@ import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -27,6 +28,7 @@ record HeartbeatDetails(
         ActiveAgentCheck activeAgent,
         PrimaryWatch primaryWatch,
         LeaseState leases,
+        StateDirectory state,
         Supplier<NodeDescribed.@Nullable Condition> currentCondition)
         implements HeartbeatPublisher.Details {
 
@@ -71,7 +73,7 @@ record HeartbeatDetails(
                 leases.rules().heartbeat(),
                 leases.isStopping(),
                 leases.isExcused(),
-                false,
+                state.isDetached(),
                 leases.facts().view().stream()
                         .flatMap(view -> view.members().stream())
                         .map(ClusterView.Member::node)

@@ -72,6 +72,7 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
                         .orElse(view.nameOf(primary) + " resumed as the primary");
         ClusterPolicy.Lease terms = view.policy().leaseTerms();
         ClusterPolicy policy = view.policy()
+                .withDetached(null)
                 .with(new ClusterPolicy.Lease(
                         terms.graceMillis(),
                         terms.witnesses(),

@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
@@ -30,6 +31,9 @@ import java.util.Optional;
 record WhatIfAnalysis(Situation live) {
 
     WhatIf ifFailed(NodeId node) {
+        if (live.view().policy().detached() != null) {
+            return noPrediction(node, Reason.CLUSTER_DETACHED, DetachRequests.IS_DETACHED);
+        }
         return switch (live.view().phase()) {
             case Phase.Steady _ -> live.view().isPrimary(node) ? primaryFailed(node) : standbyFailed(node);
             case Phase.Unregistered _ -> noPrediction(node, Reason.NO_CANDIDATE, "the cluster has no primary yet");

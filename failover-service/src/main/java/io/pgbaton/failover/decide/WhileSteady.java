@@ -11,6 +11,7 @@ import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
+import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.request.PlannedSwitchover;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
 import io.pgbaton.failover.decide.request.SwitchoverStart;
@@ -41,6 +42,10 @@ public final class WhileSteady {
     }
 
     public void decide() {
+        if (situation.view().policy().detached() != null) {
+            new DetachRequests(situation).decide(draft);
+            return;
+        }
         LeaseStatus lease = situation.lease();
         switch (lease) {
             case LeaseStatus.Released _ -> startFailover(Reason.PRIMARY_RELEASED);

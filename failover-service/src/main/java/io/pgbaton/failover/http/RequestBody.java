@@ -67,6 +67,8 @@ record RequestBody(
                     Request.Acknowledge _,
                     Request.LabelCluster _,
                     Request.RemoveCluster _,
+                    Request.DetachCluster _,
+                    Request.AttachCluster _,
                     Request.AcceptLoss _ -> ANY;
             case Request.StartOperation _, Request.ControlOperation _ ->
                 throw new IllegalArgumentException("Send operations to /api/v1/operations");

@@ -138,7 +138,8 @@ final class DecisionTriggers {
     }
 
     static boolean isPrimarySuspected(ClusterState state, FailoverRules rules, MonotonicTime now) {
-        return PrimarySilence.of(state, rules, now).compareTo(rules.suspicionTimeout()) >= 0;
+        return state.view().policy().detached() == null
+                && PrimarySilence.of(state, rules, now).compareTo(rules.suspicionTimeout()) >= 0;
     }
 
     /// Returns the time until the primary's silence must be checked. It is exact, because clients wait for it.

@@ -104,6 +104,8 @@ public final class RequestLedger {
             case Request.RegisterPrimary _,
                     Request.ReregisterPrimary _,
                     Request.RemoveCluster _,
+                    Request.DetachCluster _,
+                    Request.AttachCluster _,
                     Request.Switchover _,
                     Request.Pause _,
                     Request.Resume _,

@@ -42,6 +42,8 @@ public enum EventKind {
             "",
             "a primary resumed or was promoted without the failover service, which has adopted its term"),
     CLUSTER_LABELLED(Severity.NOTICE, "", "an operator set or removed cluster labels"),
+    CLUSTER_DETACHED(Severity.WARNING, "", "pgbaton stopped managing the cluster, whose servers keep running"),
+    CLUSTER_ATTACHED(Severity.NOTICE, "", "pgbaton manages a detached cluster again"),
     CLUSTER_REMOVED(Severity.NOTICE, "", "an operator removed the cluster from the fleet"),
     SYNCHRONOUS_CHANGED(Severity.NOTICE, "", "the set of synchronous standbys changed"),
     SYNCHRONOUS_DEGRADED(

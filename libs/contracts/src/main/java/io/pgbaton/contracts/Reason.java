@@ -81,6 +81,8 @@ public enum Reason {
     RESUMED_BY_PEERS(
             "the primary resumed with the consent of all other servers while the failover service was unavailable"),
     EMERGENCY_PROMOTION("an administrator promoted the node on its host, without the failover service"),
+    CLUSTER_DETACHED("an administrator detached the cluster"),
+    CLUSTER_ATTACHED("pgbaton manages the cluster again"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -334,6 +334,8 @@ final class Samples {
                         new Request.ServeNode(N2, ServiceAction.RESTART),
                         new Request.ReregisterPrimary(N2, true),
                         new Request.RemoveCluster(null),
+                        new Request.DetachCluster(),
+                        new Request.AttachCluster(null),
                         new Request.StartOperation(OPERATION, List.of(ORDERS)),
                         new Request.ControlOperation(OPERATION, OperationControl.Signal.PAUSE),
                         new Request.LabelCluster(Map.of("team", "payments"), List.of("tier")))

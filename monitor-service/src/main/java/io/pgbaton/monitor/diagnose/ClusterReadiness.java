@@ -5,6 +5,7 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.monitor.diagnose.check.ClusterDetached;
 import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
@@ -67,7 +68,7 @@ public record ClusterReadiness(
     public static ClusterReadiness of(
             ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters configured) {
         FailoverParameters settings = configured.overriddenBy(now.view().policy());
-        if (now.isStale()) {
+        if (now.isStale() || now.view().policy().detached() != null) {
             return new ClusterReadiness(0, deductions(findings), null, null);
         }
         Optional<Successor> successor = Successor.of(now);
@@ -170,7 +171,7 @@ public record ClusterReadiness(
         if (Diagnosis.isAdvice(finding)) {
             return 0;
         }
-        if (finding.equals(NO_STANDBY) || finding.equals("view_missing")) {
+        if (finding.equals(NO_STANDBY) || finding.equals("view_missing") || finding.equals(ClusterDetached.NAME)) {
             return MAX_SCORE;
         }
         return switch (severity) {

@@ -7,6 +7,7 @@ import io.pgbaton.monitor.diagnose.check.AgentVersionsDiffer;
 import io.pgbaton.monitor.diagnose.check.ArchiverFailing;
 import io.pgbaton.monitor.diagnose.check.ClockSkew;
 import io.pgbaton.monitor.diagnose.check.ClusterCheck;
+import io.pgbaton.monitor.diagnose.check.ClusterDetached;
 import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.check.ClusterHalted;
 import io.pgbaton.monitor.diagnose.check.CommitsUnconfirmed;
@@ -59,6 +60,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
     /// Checks for current problems. They determine the cluster's health.
     private static final List<ClusterCheck> HEALTH_CHECKS = List.of(
             new ClusterHalted(),
+            new ClusterDetached(),
             new FailoverInProgress(),
             new TwoPrimaries(),
             new NoPrimary(),
@@ -143,6 +145,7 @@ public record Diagnosis(List<ClusterFinding> findings) {
             return Stream.of(UNKNOWN.found(UNKNOWN.meaning()));
         }
         return checks.stream()
+                .filter(check -> now.view().policy().detached() == null || check instanceof ClusterDetached)
                 .flatMap(check -> check.evaluate(now))
                 .filter(found -> found.kind().isEnabled(now, found.node()));
     }

@@ -86,7 +86,7 @@ final class MoveBackoff {
         return switch (move) {
             case Move.Fence _, Move.Freeze _, Move.Promote _ -> true;
             case Move.Stay _, Move.Refuse _, Move.Start _, Move.Stop _, Move.Resume _, Move.Serve _ -> false;
-            case Move.Adopt _, Move.Follow _, Move.Rejoin _, Move.Clone _ -> false;
+            case Move.Adopt _, Move.Detach _, Move.Attach _, Move.Follow _, Move.Rejoin _, Move.Clone _ -> false;
         };
     }
 }

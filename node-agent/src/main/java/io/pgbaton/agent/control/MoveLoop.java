@@ -4,6 +4,7 @@ import io.pgbaton.agent.archive.ArchiveCatchUp;
 import io.pgbaton.agent.archive.ArchiveHandover;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.DetachRules;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.decide.Reconciler;
@@ -31,6 +32,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +62,7 @@ public final class MoveLoop {
     private final ArchiveHandover archive;
     private final MoveBackoff backoff = new MoveBackoff();
     private final MoveMessages messages;
+    private final Detachment detachment;
     private @Nullable RequestId lastRequest;
 
     public MoveLoop(
@@ -84,6 +87,7 @@ public final class MoveLoop {
         this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
+        this.detachment = new Detachment(server, cluster);
         this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
         this.serviceOrders = new ServiceActions(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);
@@ -96,8 +100,12 @@ public final class MoveLoop {
 
     private void run(LeaseAfterRestart restart) {
         try {
-            resumeLeaseOrFence(restart);
-            standbyMoves.cleanUp();
+            if (server.state().isDetached()) {
+                detachment.resume();
+            } else {
+                resumeLeaseOrFence(restart);
+                standbyMoves.cleanUp();
+            }
             if (server.observer().last().state() == ServerState.NO_DATA) {
                 // Identify the data directory before anything is written to it.
                 server.observer().observe();
@@ -139,7 +147,17 @@ public final class MoveLoop {
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.expireOldRequests();
             catchUp.finishIfStreaming(server.observer().last());
-            Move next = Reconciler.next(situation());
+            MoveSituation situation = situation();
+            Optional<Move> unmanaged =
+                    DetachRules.next(situation, server.state().isDetached());
+            if (unmanaged.isPresent()) {
+                messages.log(unmanaged.get());
+                requiredSettings.suspend();
+                return unmanaged.get() instanceof Move.Stay
+                        ? POLL_MILLIS
+                        : after(unmanaged.get(), execute(unmanaged.get(), scope));
+            }
+            Move next = Reconciler.next(situation);
             Move move = cluster.leases().isStopping() ? ShutdownRules.restrict(next) : next;
             messages.log(move);
             if (!(move instanceof Move.Refuse)) {
@@ -255,6 +273,8 @@ public final class MoveLoop {
             case Move.Stay _, Move.Refuse _ -> MoveResult.DONE;
             case Move.Fence fence -> fencing.fence(fence);
             case Move.Start start -> standbyMoves.start(start.source(), scope);
+            case Move.Detach _ -> detachment.detach();
+            case Move.Attach _ -> detachment.attach();
             case Move.Stop _ -> serviceOrders.stop();
             case Move.Serve serve -> {
                 // A restart breaks the session, which the next election would have to replace.

@@ -65,6 +65,8 @@ final class MoveMessages {
             case Move.Adopt adopt -> "Adopting term " + adopt.term() + ", view " + adopt.view();
             case Move.Start _ -> "Starting PostgreSQL";
             case Move.Stop _ -> "Stopping PostgreSQL";
+            case Move.Detach _ -> "Detaching this node";
+            case Move.Attach _ -> "Attaching this node";
             case Move.Resume _ -> "Allowing PostgreSQL to start again";
             case Move.Refuse(String reason, boolean _) -> reason;
         };
@@ -81,7 +83,7 @@ final class MoveMessages {
             case Move.Adopt adopt -> "adopt view " + adopt.view();
             case Move.Start _, Move.Resume _ -> "start PostgreSQL";
             case Move.Stop _ -> "stop PostgreSQL";
-            case Move.Serve _, Move.Stay _, Move.Refuse _ -> "manage PostgreSQL";
+            case Move.Serve _, Move.Detach _, Move.Attach _, Move.Stay _, Move.Refuse _ -> "manage PostgreSQL";
         };
     }
 

@@ -65,6 +65,11 @@ public final class RequiredSettings {
         delayed = false;
     }
 
+    /// Called while the node is detached. The settings are applied again afterward.
+    void suspend() {
+        appliedFor = null;
+    }
+
     public void enforce() {
         Observation observation = server.observer().last();
         if (observation.state() == ServerState.NO_DATA

@@ -72,6 +72,12 @@ public sealed interface Move {
     /// Allows a stopped server to run again. The start follows automatically.
     record Resume() implements Move {}
 
+    /// Stops managing the server, and ends the lease without a fence (rule C3).
+    record Detach() implements Move {}
+
+    /// Manages the server again.
+    record Attach() implements Move {}
+
     /// Runs a one-time service action requested by an operator on the running server.
     record Serve(Decision.Serve order) implements Move {}
 

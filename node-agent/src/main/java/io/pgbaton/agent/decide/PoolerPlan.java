@@ -57,6 +57,9 @@ public sealed interface PoolerPlan {
     }
 
     static PoolerPlan of(ClusterView view, History history) {
+        if (view.policy().detached() != null) {
+            return new Unchanged();
+        }
         Optional<NodeId> primary = view.primary();
         if (primary.isEmpty() || view.wasRemoved()) {
             return view.wasRemoved() || history.isPauseExpired() ? new ResumeClients() : new Unchanged();

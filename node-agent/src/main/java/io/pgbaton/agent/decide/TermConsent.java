@@ -27,6 +27,9 @@ public record TermConsent(
                 || !proposed.admits(own.node(), own.beat().boot())) {
             return Optional.of("its agent is not registered in a stored view of the cluster");
         }
+        if (known.policy().detached() != null) {
+            return Optional.of("the cluster is detached");
+        }
         if (known.term().equals(proposed.term())
                 && known.primary().equals(proposed.primary())
                 && !state.promised().isAbove(proposed.term())) {

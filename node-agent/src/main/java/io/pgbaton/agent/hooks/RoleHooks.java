@@ -82,12 +82,16 @@ public final class RoleHooks {
     }
 
     private void watch() {
+        boolean leased = cluster.leases().isValid();
+        if (server.state().isDetached() || leased != cluster.leases().isValid()) {
+            return;
+        }
         Observation seen = server.observer().last();
         RoleChange.after(
                         last,
                         cluster.durable().current(),
                         seen.state() == ServerState.RUNNING ? seen.role() : null,
-                        cluster.leases().isValid())
+                        leased)
                 .ifPresent(change -> {
                     last = change;
                     queue.add(change);

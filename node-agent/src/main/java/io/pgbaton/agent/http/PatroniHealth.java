@@ -1,10 +1,12 @@
 package io.pgbaton.agent.http;
 
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +20,11 @@ final class PatroniHealth {
     static boolean isPrimary(AgentNodeStatus status) {
         Heartbeat heartbeat = status.heartbeat();
         boolean writable = heartbeat.servesAs(Role.PRIMARY);
+        if (Optional.ofNullable(status.described().agent())
+                .filter(AgentReport::detached)
+                .isPresent()) {
+            return writable;
+        }
         boolean chosen = status.view() == null
                 || status.view().primary().isEmpty()
                 || status.view().isPrimary(heartbeat.node());

@@ -76,7 +76,7 @@ public final class ParameterSync implements Runnable {
             ClusterView view = decisions.log().view();
             OperationTask task = view.policy().managedState().task();
             try {
-                if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
+                if (task != null && decisions.isCaughtUp() && !server.state().isDetached() && isManagedAndRunning()) {
                     update(view, task);
                 }
             } catch (IOException | SQLException | RuntimeException e) {

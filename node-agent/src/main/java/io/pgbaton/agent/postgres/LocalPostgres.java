@@ -3,7 +3,9 @@ package io.pgbaton.agent.postgres;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.state.FileErrors;
+import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -70,7 +72,9 @@ public final class LocalPostgres implements Postgres {
             return Outcome.failed("the killed postmaster is a zombie: its parent process does not reap it");
         }
         try {
-            directory.ensureStandbySignal();
+            if (!Files.exists(config.local().stateDirectory().resolve(StateDirectory.DETACHED))) {
+                directory.ensureStandbySignal();
+            }
             new TimelinePlaceholders(directory).removeUnused();
         } catch (IOException e) {
             return Outcome.failed("cannot write to the data directory: " + FileErrors.describe(e));

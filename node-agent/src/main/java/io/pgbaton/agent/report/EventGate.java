@@ -26,6 +26,6 @@ public final class EventGate implements BooleanSupplier {
     public boolean getAsBoolean() {
         DecisionLog log = decisions.log();
         boolean known = decisions.isCaughtUp() || System.nanoTime() - since > CATCH_UP_TIMEOUT.toNanos();
-        return known && log.view().admits(log.self(), boot);
+        return known && log.view().policy().detached() == null && log.view().admits(log.self(), boot);
     }
 }

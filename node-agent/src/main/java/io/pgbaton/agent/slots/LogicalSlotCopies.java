@@ -138,6 +138,7 @@ public final class LogicalSlotCopies implements Runnable {
         DecisionLog log = decisions.log();
         Optional<NodeId> primary = log.otherPrimary();
         return primary.isPresent()
+                        && !server.state().isDetached()
                         && log.view().phase() instanceof Phase.Steady
                         && server.observer().last().streams()
                 ? Optional.of(new ReplicationSettings(server.config(), log::view).conninfoOf(log.view(), primary.get()))

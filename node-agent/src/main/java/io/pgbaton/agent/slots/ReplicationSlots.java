@@ -107,7 +107,7 @@ public final class ReplicationSlots implements Runnable {
             archiveReady = server.directory().archiveReady().orElse(null);
             boolean responding = server.observer().last().state() == ServerState.RUNNING
                     && server.observer().last().status() != null;
-            if (responding && decisions.isCaughtUp()) {
+            if (responding && decisions.isCaughtUp() && !server.state().isDetached()) {
                 reconcile();
             } else {
                 readiness = null;

@@ -111,7 +111,7 @@ public final class WalRetention {
             boolean held = create(connection);
             while (held) {
                 Pause.millis(INTERVAL_MILLIS);
-                if (!isNeeded().orElse(true)) {
+                if (!isNeeded().orElse(true) || server.state().isDetached()) {
                     lastWarning = "";
                     return;
                 }

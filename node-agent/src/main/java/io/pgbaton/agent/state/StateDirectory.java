@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class StateDirectory implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
+    public static final String DETACHED = "detached";
+
     private static final String CLONED = "cloned";
     private static final String CATCHING_UP = "catching-up";
 
@@ -186,6 +188,11 @@ public final class StateDirectory implements AutoCloseable {
     /// Identifies this start of the agent. `hostBoot` is the host's boot ID.
     public Boot boot(String hostBoot) {
         return new Boot(start.installation(), start.number(), hostBoot.substring(0, Math.min(8, hostBoot.length())));
+    }
+
+    /// Whether pgbaton has stopped managing the server (rule C3).
+    public boolean isDetached() {
+        return Files.exists(path.resolve(DETACHED));
     }
 
     /// Whether a rewind or clone is incomplete. PostgreSQL must not start on such a data directory (rule R2).

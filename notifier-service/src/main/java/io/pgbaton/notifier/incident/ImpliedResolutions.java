@@ -48,7 +48,7 @@ public final class ImpliedResolutions {
 
     /// Selects the incidents of the event's cluster that it resolves. Empty for most events.
     private static Optional<Predicate<Incident>> affectedBy(EventKind kind, ClusterEvent event) {
-        if (kind == EventKind.CLUSTER_REMOVED) {
+        if (kind == EventKind.CLUSTER_REMOVED || kind == EventKind.CLUSTER_DETACHED) {
             return Optional.of(_ -> true);
         }
         if (kind == EventKind.PRIMARY_REGISTER) {

@@ -50,7 +50,7 @@ public final class SimulatedGuard {
     }
 
     private void check() {
-        if (!mutations.has(Mutation.NO_GUARD)) {
+        if (!mutations.has(Mutation.NO_GUARD) && !disk.detached) {
             enforce();
         }
         keepSignal();
@@ -67,7 +67,7 @@ public final class SimulatedGuard {
     }
 
     private void keepSignal() {
-        if (!server.files().signal && server.isOutOfRecovery()) {
+        if (!server.files().signal && !disk.detached && server.isOutOfRecovery()) {
             server.files().signal = !mutations.has(Mutation.NO_SIGNAL_AT_REST);
         }
     }

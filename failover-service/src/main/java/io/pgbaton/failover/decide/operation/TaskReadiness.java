@@ -11,6 +11,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
+import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SynchronousRules;
@@ -62,6 +63,9 @@ record TaskReadiness(Situation situation, Operation operation) {
     }
 
     Optional<String> primaryProblem() {
+        if (situation.view().policy().detached() != null) {
+            return Optional.of(DetachRequests.IS_DETACHED);
+        }
         return switch (situation.view().phase()) {
             case Phase.Steady _ ->
                 situation.isReporting(situation.primary())

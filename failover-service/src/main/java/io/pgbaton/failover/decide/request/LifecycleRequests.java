@@ -43,7 +43,7 @@ record LifecycleRequests(Situation situation) {
         return checkAgent(id).orElseGet(() -> checkServer(id));
     }
 
-    private Feasibility checkServer(NodeId id) {
+    Feasibility checkServer(NodeId id) {
         String name = situation.name(id);
         return switch (situation.of(id).lastHeartbeat().orElseThrow().condition()) {
             case WRITABLE -> plan(List.of("adopt " + name + ", which is already writable, as the first primary"));
@@ -106,6 +106,7 @@ record LifecycleRequests(Situation situation) {
             return Feasibility.refused("the cluster is not registered");
         }
         return checkStopped(wish.confirmsStopped())
+                .filter(_ -> situation.view().policy().detached() == null)
                 .orElse(Feasibility.possible(
                         "unregister all nodes and remove the cluster from the fleet",
                         "keep its data directories, events and history"));

@@ -40,6 +40,8 @@ public final class PolicyRequests {
             case Request.RegisterPrimary _,
                     Request.ReregisterPrimary _,
                     Request.RemoveCluster _,
+                    Request.DetachCluster _,
+                    Request.AttachCluster _,
                     Request.Switchover _,
                     Request.CloneStandby _,
                     Request.RejoinNode _,

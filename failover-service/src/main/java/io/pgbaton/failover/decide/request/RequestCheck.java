@@ -17,7 +17,12 @@ public record RequestCheck(Situation situation) {
                 && situation.evidence().storedViews().newest().isPresent()) {
             return Feasibility.notYet("the decision log was lost, and the view of this cluster is not restored yet");
         }
+        if (!new DetachRequests(situation).allows(wish)) {
+            return Feasibility.refused(DetachRequests.IS_DETACHED);
+        }
         return switch (wish) {
+            case Request.DetachCluster _ -> checkPrimary().orElseGet(new DetachRequests(situation)::checkDetach);
+            case Request.AttachCluster attach -> new DetachRequests(situation).checkAttach(attach);
             case Request.RegisterPrimary(NodeId node) -> new LifecycleRequests(situation).checkRegister(node);
             case Request.ReregisterPrimary again -> new LifecycleRequests(situation).checkReregister(again);
             case Request.RemoveCluster remove -> new LifecycleRequests(situation).checkRemove(remove);

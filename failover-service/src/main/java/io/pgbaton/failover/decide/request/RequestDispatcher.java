@@ -138,6 +138,8 @@ public final class RequestDispatcher {
                 new LifecycleRequests(situation).register(draft, request, node);
             case Request.ReregisterPrimary wish ->
                 new LifecycleRequests(situation).register(draft, request, wish.node());
+            case Request.DetachCluster _ -> new DetachRequests(situation).detach(draft, request);
+            case Request.AttachCluster _ -> new DetachRequests(situation).attach(draft, request);
             case Request.RemoveCluster _ -> new LifecycleRequests(situation).remove(draft, request);
             case Request.Switchover wish -> switchOver(request, wish);
             case Request.CancelSwitchover _ -> PlannedSwitchover.cancel(situation, draft, request);

@@ -3,6 +3,7 @@ package io.pgbaton.contracts.decision;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.policy.PolicyDefaults;
@@ -25,7 +26,8 @@ public record ClusterPolicy(
         @Nullable Lease lease,
         @Nullable ManagedState managed,
         @Nullable PolicyDefaults defaults,
-        @Nullable Provisional provisional) {
+        @Nullable Provisional provisional,
+        @Nullable Detached detached) {
 
     public static final ClusterPolicy NONE = new ClusterPolicy(null, null, null, null);
 
@@ -65,7 +67,7 @@ public record ClusterPolicy(
             @Nullable StandingOrders orders,
             @Nullable Lease lease,
             @Nullable ManagedState managed) {
-        this(pause, synchronous, lastFailover, orders, lease, managed, null, null);
+        this(pause, synchronous, lastFailover, orders, lease, managed, null, null, null);
     }
 
     /// A pause of all automatic actions. A null `until` means that it lasts until an operator resumes.
@@ -146,6 +148,11 @@ public record ClusterPolicy(
     /// @param forcedBy the administrator who chose its primary in an emergency, or null if the same primary resumed
     public record Provisional(@Nullable String forcedBy) {}
 
+    /// Marks a cluster that an administrator has taken out of pgbaton's control (rule C3).
+    ///
+    /// @param pending the request, until the primary's agent has let go of its server
+    public record Detached(String by, @Nullable RequestId pending) {}
+
     public Lease leaseTerms() {
         return lease == null ? Lease.NONE : lease;
     }
@@ -175,34 +182,44 @@ public record ClusterPolicy(
     }
 
     public ClusterPolicy with(@Nullable Pause other) {
-        return new ClusterPolicy(other, synchronous, lastFailover, orders, lease, managed, defaults, provisional);
+        return new ClusterPolicy(
+                other, synchronous, lastFailover, orders, lease, managed, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(@Nullable Synchronous other) {
-        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults, provisional);
+        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(LastFailover other) {
-        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults, provisional);
+        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(StandingOrders other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, other, lease, managed, defaults, provisional);
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, other, lease, managed, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(Lease other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, other, managed, defaults, provisional);
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, other, managed, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(ManagedState other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, other, defaults, provisional);
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, lease, other, defaults, provisional, detached);
     }
 
     public ClusterPolicy with(PolicyDefaults other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, other, provisional);
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, lease, managed, other, provisional, detached);
     }
 
     public ClusterPolicy withProvisional(@Nullable Provisional other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, defaults, other);
+        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, defaults, other, detached);
+    }
+
+    public ClusterPolicy withDetached(@Nullable Detached other) {
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, lease, managed, defaults, provisional, other);
     }
 }

@@ -42,6 +42,8 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         @JsonSubTypes.Type(value = LabelCluster.class, name = "label-cluster"),
         @JsonSubTypes.Type(value = ReregisterPrimary.class, name = "reregister-primary"),
         @JsonSubTypes.Type(value = RemoveCluster.class, name = "remove-cluster"),
+        @JsonSubTypes.Type(value = DetachCluster.class, name = "detach-cluster"),
+        @JsonSubTypes.Type(value = AttachCluster.class, name = "attach-cluster"),
         @JsonSubTypes.Type(value = StartOperation.class, name = "start-operation"),
         @JsonSubTypes.Type(value = ControlOperation.class, name = "control-operation"),
     })
@@ -70,6 +72,13 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
             return Boolean.TRUE.equals(unreachableStopped);
         }
     }
+
+    /// Stops managing a cluster, and leaves its servers running (rule C3).
+    public record DetachCluster() implements Wish {}
+
+    /// Reverts a [DetachCluster]. `unreachableStopped` confirms that every server without a running agent is stopped.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record AttachCluster(@Nullable Boolean unreachableStopped) implements Wish {}
 
     /// Stops the primary cleanly and promotes `to`, or the best standby if that is null. It starts at `at`, or
     /// immediately if that is null. `force` proceeds despite conditions that prolong the outage: long transactions,

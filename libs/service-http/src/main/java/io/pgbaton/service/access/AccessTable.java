@@ -200,6 +200,8 @@ public final class AccessTable {
             case Request.RegisterPrimary _,
                     Request.ReregisterPrimary _,
                     Request.RemoveCluster _,
+                    Request.DetachCluster _,
+                    Request.AttachCluster _,
                     Request.RegisterNode _,
                     Request.UnregisterNode _,
                     Request.PromoteStandby _,

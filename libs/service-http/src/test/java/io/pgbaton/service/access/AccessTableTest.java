@@ -153,6 +153,8 @@ class AccessTableTest {
                 new Request.RegisterPrimary(SECOND),
                 new Request.ReregisterPrimary(SECOND, null),
                 new Request.RemoveCluster(null),
+                new Request.DetachCluster(),
+                new Request.AttachCluster(null),
                 new Request.RegisterNode(SECOND),
                 new Request.CloneStandby(SECOND, null, CloneOptions.NONE.replacing(true)),
                 new Request.UnregisterNode(SECOND, false),

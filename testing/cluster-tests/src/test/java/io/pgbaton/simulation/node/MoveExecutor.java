@@ -1,5 +1,6 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.DetachRules;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
 import io.pgbaton.agent.lease.NodeState;
@@ -59,7 +60,7 @@ final class MoveExecutor {
 
     /// Rule L7, at startup: resumes a valid lease, or fences an expired one and stops its server.
     void resumeLease(Runnable done) {
-        Term expired = agent.lease().resume(agent.standing());
+        Term expired = env.host().disk().detached ? Term.NONE : agent.lease().resume(agent.standing());
         if (expired.isAbove(Term.NONE)) {
             end(expired, () -> {
                 resumed = true;
@@ -126,11 +127,16 @@ final class MoveExecutor {
         agent.applyGuardFence();
         busy = true;
         wakeRequested = false;
-        if (agent.isCaughtUp() && !server.files().isRebuildIncomplete && server.hasPostmaster()) {
+        if (agent.isCaughtUp()
+                && !env.host().disk().detached
+                && !server.files().isRebuildIncomplete
+                && server.hasPostmaster()) {
             server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
         retention.maintain(agent.log().view());
-        Move move = env.world().mutations().nextMove(situation());
+        MoveSituation situation = situation();
+        Move move = DetachRules.next(situation, env.host().disk().detached)
+                .orElseGet(() -> env.world().mutations().nextMove(situation));
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
             lineage.update();
@@ -207,6 +213,18 @@ final class MoveExecutor {
             case Move.Stay _, Move.Refuse _ -> done();
             case Move.Fence fence -> checkpointAndFence(fence);
             case Move.Start start -> rejoiner.start(start.source(), this::done, this::failed);
+            case Move.Detach _ -> {
+                env.host().disk().detached = true;
+                agent.lease().ended();
+                server.files().signal =
+                        server.files().signal && !agent.observed().runsAs(Role.PRIMARY);
+                reportAndFinish();
+            }
+            case Move.Attach _ ->
+                agent.lease().writeFile(() -> {
+                    env.host().disk().detached = false;
+                    reportAndFinish();
+                });
             case Move.Stop _ -> {
                 server.stopCleanly();
                 agent.change(standing -> standing.withStopped(true), this::reportAndFinish);

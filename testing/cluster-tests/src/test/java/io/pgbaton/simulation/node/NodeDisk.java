@@ -55,6 +55,9 @@ public final class NodeDisk {
     /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 
+    /// The file `detached`.
+    public boolean detached;
+
     public NodeDisk(NodeProfile configured) {
         this.configured = configured;
     }
