@@ -324,6 +324,12 @@
                       </collect>
                     </entry>
                     <entry>
+                      <name>/etc/needrestart/conf.d/pgbaton.conf</name>
+                      <file>${basedir}/src/systemd/needrestart.conf</file>
+                      <configuration>true</configuration>
+                      <noreplace>true</noreplace>
+                    </entry>
+                    <entry>
                       <name>/etc/logrotate.d/pgbaton</name>
                       <file>${basedir}/src/packages/logrotate</file>
                       <configuration>true</configuration>

@@ -85,6 +85,16 @@ record HostChecks(Session session, LocalInstallation installation) {
         List<Checkup> results = new ArrayList<>(
                 List.of(configuration("pgbaton-agent", user, conf.file().toAbsolutePath())));
         conf.setting("credentials").ifPresent(path -> results.add(credentials(user, path)));
+        conf.setting("data_directory").map(Path::of).map(ReplacedFiles::check).ifPresent(results::add);
+        if (Files.exists(Path.of("/etc/needrestart/needrestart.conf"))
+                && !Files.exists(LocalInstallation.NEEDRESTART_EXCEPTION)) {
+            results.add(new Checkup(
+                    Checkup.Grade.WARNING,
+                    "needrestart",
+                    "can restart the agent and PostgreSQL after a library update",
+                    "Copy " + installation.home().resolve("systemd/needrestart.conf") + " to "
+                            + LocalInstallation.NEEDRESTART_EXCEPTION));
+        }
         results.add(Checkup.of("pgbaton-agent", startAdvice("pgbaton-agent"), () -> {
             AgentHealthProbe probe = AgentHealthProbe.of(conf);
             if (!probe.isAlive()) {

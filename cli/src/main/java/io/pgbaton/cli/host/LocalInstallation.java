@@ -12,6 +12,8 @@ import java.util.Map;
 /// The pgbaton installation that this CLI belongs to.
 public record LocalInstallation(Path home) {
 
+    public static final Path NEEDRESTART_EXCEPTION = Path.of("/etc/needrestart/conf.d/pgbaton.conf");
+
     private static final Path DEFAULT_HOME = Path.of("/opt/pgbaton");
 
     /// Prefers the link that an upgrade moves.
@@ -65,6 +67,15 @@ public record LocalInstallation(Path home) {
     public void enable(String unit) {
         install(unit);
         HostCommand.of("systemctl", "enable", "--now", unit).run();
+    }
+
+    /// Starts the agent's unit, and keeps needrestart from restarting it together with PostgreSQL.
+    public void enableAgent() {
+        if (!Files.exists(NEEDRESTART_EXCEPTION)) {
+            HostCommand.of("install", "-Dm644", home.resolve("systemd/needrestart.conf"), NEEDRESTART_EXCEPTION)
+                    .run();
+        }
+        enable("pgbaton-agent.service");
     }
 
     public static void requireFreePort(int port, String purpose) {

@@ -96,7 +96,7 @@ final class NodeSetup {
         } else {
             planStandby(plan);
         }
-        plan.add("agent", "start pgbaton-agent", () -> installation.enable("pgbaton-agent.service"));
+        plan.add("agent", "start pgbaton-agent", installation::enableAgent);
         plan.add(
                 "member",
                 (admission.first() ? "register this node as the primary of the new cluster " : "clone the primary of ")
