@@ -3,6 +3,7 @@ package io.pgbaton.agent.peer;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.agent.lease.Absence;
+import io.pgbaton.agent.lease.Absence.Query;
 import io.pgbaton.agent.lease.LeaseRules;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -39,7 +40,7 @@ public final class GrantMessage {
             long number,
             @Nullable PrimaryPosition position,
             @Nullable Long leaseMillis,
-            Absence.@Nullable Query absence) {
+            @Nullable Query absence) {
 
         @JsonCreator
         public Request {
