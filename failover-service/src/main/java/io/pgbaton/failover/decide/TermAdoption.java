@@ -35,7 +35,10 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
         }
         Optional<ClusterView> offered =
                 situation.evidence().storedViews().newest().filter(this::isAdoptable);
-        offered.ifPresent(this::adopt);
+        // The standbys may already know the timeline of the promotion, which the view must record too (rule R4).
+        offered.filter(copy -> copy.phase() instanceof Phase.Steady
+                        || draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT))
+                .ifPresent(this::adopt);
         return offered.isPresent()
                 || (isOfferExpected() && !draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT));
     }

@@ -20,8 +20,9 @@ public record StoredViews(
         Map<NodeId, Offer> offers, @Nullable ClusterView recalled) {
 
     public static final StoredViews NONE = new StoredViews(Map.of(), null);
-    private static final Comparator<ClusterView> OLDEST_FIRST =
-            Comparator.comparing(ClusterView::term).thenComparing(ClusterView::version);
+    private static final Comparator<ClusterView> OLDEST_FIRST = Comparator.comparing(ClusterView::term)
+            .thenComparing(ClusterView::version)
+            .thenComparing(view -> view.reign().timeline() != null);
 
     public StoredViews {
         offers = Collections.unmodifiableMap(new TreeMap<>(offers));

@@ -157,6 +157,13 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
         return new DecisionLog(self, view, orders, ignored + 1, lost);
     }
 
+    /// Returns the `stored` view while this log has not been read up to it.
+    public ClusterView latestView(Optional<ClusterView> stored) {
+        return stored.filter(copy -> copy.term().isAbove(view.term())
+                        || (copy.term().equals(view.term()) && copy.version() > view.version()))
+                .orElse(view);
+    }
+
     public boolean isSelfPrimary() {
         return view.isPrimary(self);
     }

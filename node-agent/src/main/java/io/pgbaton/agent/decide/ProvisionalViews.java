@@ -7,6 +7,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import java.util.List;
@@ -45,10 +46,19 @@ public final class ProvisionalViews {
     }
 
     /// Returns the view in which an administrator promotes `self`. It runs standalone, and synchronous commits wait
-    /// only for
-    /// the `standbys` that are available. `promised` is the highest term that any reachable node knows.
-    public static ClusterView forced(ClusterView known, NodeId self, Term promised, String by, List<NodeId> standbys) {
+    /// only for the `available` standbys. `promised` is the highest term that any reachable node knows.
+    public static ClusterView forced(ClusterView known, NodeId self, Term promised, String by, List<NodeId> available) {
         ClusterPolicy before = known.policy();
+        boolean zoneAware = before.overrides()
+                .get(PolicySetting.SYNCHRONOUS_ZONE_AWARE)
+                .filter("on"::equals)
+                .isPresent();
+        List<NodeId> standbys = available.stream()
+                .filter(node -> !zoneAware
+                        || !known.locationOf(node)
+                                .orElse("")
+                                .equalsIgnoreCase(known.locationOf(self).orElse("")))
+                .toList();
         ClusterPolicy policy = before.withProvisional(new ClusterPolicy.Provisional(by))
                 .with(new ClusterPolicy.Lease(Math.max(1, before.leaseTerms().graceMillis()), List.of(), true, 0))
                 .with(before.commitsWaitFor()

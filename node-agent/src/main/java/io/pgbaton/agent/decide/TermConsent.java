@@ -5,11 +5,16 @@ import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Decides whether a node accepts a provisional view (rules T1, T2).
 ///
@@ -74,17 +79,41 @@ public record TermConsent(
                         && proposed.phase() instanceof Phase.Steady);
     }
 
-    /// Whether the server of `other` has replayed WAL that the server of `own` has not.
-    public static boolean isAhead(Heartbeat other, Heartbeat own) {
+    /// Returns the view that the node stores for `proposed`. Parameters can run commands, so only a failover service
+    /// may
+    /// change them.
+    public ClusterView trusted(ClusterView proposed) {
+        return proposed.with(proposed.policy()
+                .with(known.policy().managedState().with(proposed.policy().overrides())));
+    }
+
+    /// Whether the server of `other` may have commits that the server of `own` lacks, replayed or not.
+    public static boolean hasReceivedMore(Heartbeat other, Heartbeat own) {
+        return isAhead(
+                other,
+                own,
+                wal -> Stream.of(wal.received(), wal.flushed(), wal.replayed())
+                        .filter(Objects::nonNull)
+                        .max(Comparator.naturalOrder()));
+    }
+
+    /// Whether the server of `other` has replayed WAL that the server of `own` has not. Unlike [#hasReceivedMore], this
+    /// ignores the incomplete record that a crashed primary can leave on a standby.
+    public static boolean hasReplayedMore(Heartbeat other, Heartbeat own) {
+        return isAhead(other, own, wal -> Optional.ofNullable(wal.replayed()));
+    }
+
+    private static boolean isAhead(Heartbeat other, Heartbeat own, Function<Heartbeat.Wal, Optional<Lsn>> position) {
         Heartbeat.Wal theirs = other.server().wal();
         Heartbeat.Wal mine = own.server().wal();
-        if (theirs == null || theirs.replayed() == null) {
+        if (theirs == null || position.apply(theirs).isEmpty()) {
             return false;
         }
         return mine == null
-                || mine.replayed() == null
-                || theirs.timeline().compareTo(mine.timeline()) > 0
-                || (theirs.timeline().equals(mine.timeline())
-                        && theirs.replayed().compareTo(mine.replayed()) > 0);
+                || position.apply(mine).isEmpty()
+                || Comparator.comparing(Heartbeat.Wal::timeline)
+                                .thenComparing(wal -> position.apply(wal).orElseThrow())
+                                .compare(theirs, mine)
+                        > 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.provisional;
 
 import io.pgbaton.agent.decide.ProvisionalViews;
+import io.pgbaton.agent.decide.TermConsent;
 import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.decision.ClusterPolicy;
@@ -98,10 +99,11 @@ final class EmergencyPromotion {
                         .map(Heartbeat::node)
                         .toList());
         TermExchange.Poll poll = exchange.askPeers(view, false);
+        Optional<String> moreWal = poll.moreWal(view, other -> TermConsent.hasReceivedMore(other, own))
+                .or(() -> poll.unknownWal(view));
         Optional<String> refusal = poll.refusal(view)
                 .or(() -> runningUpstream(view, own, poll))
-                .or(() -> poll.moreWal(view, own)
-                        .filter(_ -> !request.force())
+                .or(() -> moreWal.filter(_ -> !request.force())
                         .map(lead -> lead + "; run the command on that node, or use --force to discard that WAL"))
                 .or(
                         () -> poll.missing(view)
@@ -114,7 +116,7 @@ final class EmergencyPromotion {
             return refusal;
         }
         steps.add("promote " + view.nameOf(self) + " under term " + view.term());
-        poll.moreWal(view, own).ifPresent(lead -> steps.add("warning: " + lead + ", which is discarded"));
+        moreWal.ifPresent(lead -> steps.add("warning: " + lead + ", which is discarded"));
         poll.missing(view)
                 .ifPresent(nodes -> steps.add("warning: " + nodes + "; commits that exist only there are lost"));
         if (requiredStandbys(view) < requiredStandbys(known)) {

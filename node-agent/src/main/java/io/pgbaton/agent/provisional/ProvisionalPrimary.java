@@ -3,6 +3,7 @@ package io.pgbaton.agent.provisional;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.decide.OfflineRules;
 import io.pgbaton.agent.decide.ProvisionalViews;
+import io.pgbaton.agent.decide.TermConsent;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -69,7 +70,7 @@ public final class ProvisionalPrimary implements Runnable {
             TermExchange.Poll poll = exchange.askPeers(next.get(), false);
             poll.refusal(known)
                     .or(() -> poll.missing(known))
-                    .or(() -> poll.moreWal(known, own))
+                    .or(() -> poll.moreWal(known, other -> TermConsent.hasReplayedMore(other, own)))
                     .or(() -> exchange.askSelf(next.get(), true))
                     .ifPresent(this::report);
         }

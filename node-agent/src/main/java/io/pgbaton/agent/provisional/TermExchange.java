@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +41,20 @@ public record TermExchange(ServerContext server, ClusterContext cluster) {
                             + entry.getValue().objection());
         }
 
-        Optional<String> moreWal(ClusterView view, Heartbeat own) {
+        Optional<String> moreWal(ClusterView view, Predicate<Heartbeat> isAhead) {
             return responses.values().stream()
                     .map(TermMessage.Response::heartbeat)
-                    .filter(other -> TermConsent.isAhead(other, own))
+                    .filter(isAhead)
                     .findFirst()
-                    .map(other -> view.nameOf(other.node()) + " has replayed WAL that this node has not");
+                    .map(other -> view.nameOf(other.node()) + " has WAL that this node lacks");
+        }
+
+        Optional<String> unknownWal(ClusterView view) {
+            return responses.values().stream()
+                    .map(TermMessage.Response::heartbeat)
+                    .filter(other -> other.server().wal() == null)
+                    .findFirst()
+                    .map(other -> view.nameOf(other.node()) + " is not running, and may have WAL that this node lacks");
         }
 
         Optional<String> missing(ClusterView view) {
@@ -62,13 +71,7 @@ public record TermExchange(ServerContext server, ClusterContext cluster) {
 
     /// Returns the latest view that this node has read, stored or accepted.
     ClusterView known() {
-        ClusterView read = cluster.decisions().log().view();
-        return cluster.leases()
-                .facts()
-                .view()
-                .filter(stored -> stored.term().isAbove(read.term())
-                        || (stored.term().equals(read.term()) && stored.version() > read.version()))
-                .orElse(read);
+        return cluster.decisions().log().latestView(cluster.leases().facts().view());
     }
 
     /// A binding consent is on disk when this returns, and counts as a grant to the view's primary.
@@ -97,7 +100,7 @@ public record TermExchange(ServerContext server, ClusterContext cluster) {
     private Optional<String> accept(ClusterView view, TermConsent consent) {
         NodeId primary = view.primary().orElseThrow();
         if (consent.isNews(view)) {
-            cluster.decisions().accept(view);
+            cluster.decisions().accept(consent.trusted(view));
             LOG.warn(
                     "{} {} the primary in provisional term {}",
                     view.nameOf(primary),
