@@ -3,10 +3,12 @@ package io.pgbaton.agent.control;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.peer.PeerRoles;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -114,10 +117,16 @@ final class Detachment {
         }
     }
 
-    private void start() {
+    private void start() throws IOException {
         if (server.directory().hasServer()
                 && !server.state().isRebuildIncomplete()
                 && !cluster.durable().current().keptStopped()) {
+            Optional<NodeId> successor =
+                    cluster.leases().facts().view().flatMap(new PeerRoles(cluster.peers())::otherPrimary);
+            if (successor.isPresent() && server.observer().last().state() != ServerState.RUNNING) {
+                LOG.info("Node {} accepts writes, so this server starts as a standby", successor.get());
+                DurableFiles.replace(server.directory().path().resolve("standby.signal"), "");
+            }
             LOG.info(
                     "Starting the detached server: {}",
                     server.postgres().start(START_TIMEOUT).message());
