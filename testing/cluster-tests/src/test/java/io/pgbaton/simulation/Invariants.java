@@ -47,7 +47,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     /// The guard's maximum reaction time in nanoseconds.
     private final long guardMargin;
     private final boolean tracing;
-    private final boolean strict;
+    private boolean strict;
     private Optional<NodeId> lastWriter = Optional.empty();
     private BiConsumer<NodeId, Object> stepHook = (_, _) -> {};
     private long commits;
@@ -128,6 +128,12 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     /// its margin.
     public void promotedManually(NodeId node, int incarnation) {
         manualPromotions.put(node, incarnation);
+        losses.tampered();
+    }
+
+    /// Records that an administrator has accepted the loss of commits and of synchronous standbys (rule T2).
+    public void promotedInEmergency() {
+        strict = false;
         losses.tampered();
     }
 

@@ -74,6 +74,12 @@ public final class RandomWalk {
             if (drill.isEmpty() && seed % 3 == 0) {
                 cluster.addWitness();
             }
+            if (drill.isEmpty() && seed % 11 < 2) {
+                SimulatedHost host = shape.of(List.copyOf(cluster.hosts()));
+                host.disk().earlierRelease = true;
+                host.agent().program().kill();
+                cluster.run(Duration.ofSeconds(4));
+            }
             awaitSynchronousSet(cluster);
             if (drill.isPresent()) {
                 drill.get().run(cluster);
@@ -198,6 +204,20 @@ public final class RandomWalk {
                 && disks.stream().allMatch(disk -> disk.view != null && term.isAbove(disk.view.term()));
     }
 
+    /// Whether a standby is excused by a primary whose agent has lost its state.
+    private static boolean dependsOnLostPrimary(SimulatedCluster cluster) {
+        return cluster.view()
+                        .primary()
+                        .map(cluster::host)
+                        .filter(host -> !host.server().isWritable()
+                                && cluster.view()
+                                        .term()
+                                        .isAbove(host.disk().standing.term()))
+                        .isPresent()
+                && cluster.hosts().stream()
+                        .anyMatch(host -> host.agent().terms().isExcused());
+    }
+
     private void recover(SimulatedCluster cluster) {
         Predicate<SimulatedCluster> recovered = each -> each.isHealthy() || each.isHalted();
         if (!cluster.reaches(recovered, RECOVERY)
@@ -205,6 +225,11 @@ public final class RandomWalk {
                 && freezing.cause() == Reason.REQUESTED_NODE_FAILED) {
             // rule F12: the administrator has to decide again
             cluster.submit(new Request.AcceptLoss(null));
+            cluster.reaches(recovered, RECOVERY);
+        }
+        if (!recovered.test(cluster) && dependsOnLostPrimary(cluster)) {
+            // rule L13: only the administrator can know that the primary is stopped
+            cluster.submit(new Request.AcceptLoss(null, true));
             cluster.reaches(recovered, RECOVERY);
         }
         if (!recovered.test(cluster) && !(drill.isEmpty() && isLatestViewLost(cluster))) {

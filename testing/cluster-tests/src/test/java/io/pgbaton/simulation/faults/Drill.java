@@ -338,7 +338,17 @@ public enum Drill {
     NON_VOTER_REQUESTED((cluster, _) -> new RequestDrills(cluster).nonVoterRequested()),
     NON_VOTER_REQUESTED_WHILE_CUT_OFF((cluster, _) -> new RequestDrills(cluster).nonVoterRequestedWhileCutOff()),
     REQUESTED_NODE_LOST((cluster, _) -> new RequestDrills(cluster).requestedNodeLost()),
-    SWITCHOVER_WHILE_HALTED((cluster, _) -> new RequestDrills(cluster).switchoverWhileHalted());
+    SWITCHOVER_WHILE_HALTED((cluster, _) -> new RequestDrills(cluster).switchoverWhileHalted()),
+    AGENT_PAUSED((cluster, _) -> new AvailabilityDrills(cluster).agentPaused()),
+    ROLLING_REBOOT((cluster, _) -> new AvailabilityDrills(cluster).rollingReboot()),
+    REBOOTS_WITHOUT_KAFKA((cluster, _) -> new AvailabilityDrills(cluster).rebootsWithoutKafka()),
+    EXCUSED_STANDBYS_RETURN((cluster, _) -> new AvailabilityDrills(cluster).excusedStandbysReturn()),
+    RESUMES_AFTER_RELEASE((cluster, _) -> new AvailabilityDrills(cluster).resumesAfterRelease()),
+    CUT_OFF_AFTER_CONSENT((cluster, _) -> new AvailabilityDrills(cluster).cutOffAfterConsent()),
+    EMERGENCY_PROMOTION((cluster, _) -> new AvailabilityDrills(cluster).emergencyPromotion()),
+    LONG_LEASE((cluster, _) -> new AvailabilityDrills(cluster).longLease()),
+    LEASE_SHORTENED((cluster, _) -> new AvailabilityDrills(cluster).leaseShortened()),
+    CLUSTER_DETACHED((cluster, _) -> new AvailabilityDrills(cluster).detached());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;
 

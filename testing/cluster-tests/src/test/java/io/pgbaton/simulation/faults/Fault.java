@@ -42,7 +42,10 @@ public enum Fault {
     ZONE_LOST(6),
     HOST_AND_SERVICE_LOST(3),
     POWER_LOST(2),
-    KAFKA_DATA_LOST(4);
+    KAFKA_DATA_LOST(4),
+    HOST_SHUT_DOWN(5),
+    REBOOT_WITHOUT_KAFKA(5),
+    POLICY_CHANGED(4);
 
     private final int weight;
 

@@ -1,5 +1,8 @@
 package io.pgbaton.simulation.faults;
 
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
@@ -160,6 +163,17 @@ public final class Faults {
                 host.server().replay().block(true);
                 undo(time, () -> host.server().replay().block(false));
             }
+            case HOST_SHUT_DOWN -> shutDown(host, chance.millis(500, 5_000), time);
+            case REBOOT_WITHOUT_KAFKA -> {
+                correlated().stallKafka(time + chance.millis(4_000, 20_000));
+                shutDown(host, chance.millis(500, 3_000), time);
+            }
+            case POLICY_CHANGED ->
+                setPolicy(Map.of(
+                        "lease",
+                        chance.of(List.of("2s", "3s", "8s", "15s")),
+                        "on_crash",
+                        chance.of(List.of("failover", "restart"))));
             case WITNESS_LOST -> correlated().loseWitness(time);
             case ZONE_LOST -> correlated().loseZone(host, service, time);
             case HOST_AND_SERVICE_LOST -> correlated().loseHostAndServices(host, 3 * time);
@@ -246,6 +260,34 @@ public final class Faults {
         if (host.isPowered() && !host.isSuspended()) {
             host.killGuard();
         }
+    }
+
+    /// Shuts the host down cleanly after a `handover` period, and boots it `time` later.
+    void shutDown(SimulatedHost host, long handover, long time) {
+        if (!host.isPowered() || host.isSuspended()) {
+            return;
+        }
+        host.agent().announceStop();
+        undo(handover, () -> {
+            if (host.server().isUp() && host.server().program().isRunning()) {
+                host.server().stopCleanly();
+            }
+        });
+        undo(handover + 200 * MILLION, host::powerOff);
+        undo(handover + 200 * MILLION + time, host::boot);
+    }
+
+    void setPolicy(Map<String, String> values) {
+        Operation operation = new Operation(
+                new RequestId("policy" + cluster.scheduler().now()),
+                "alice",
+                cluster.wallClock(),
+                new OperationAction.SetPolicy(values, List.of()),
+                1,
+                1,
+                null);
+        cluster.submit(
+                new Request.StartOperation(operation, List.of(cluster.view().cluster())));
     }
 
     void loseHost(SimulatedHost host, long time) {

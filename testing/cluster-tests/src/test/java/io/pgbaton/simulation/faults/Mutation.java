@@ -165,6 +165,20 @@ public enum Mutation {
     KEEPER_NEEDS_NO_GRANT,
     /// L12: the keeper renews the lease however long the agent is absent.
     KEEPER_UNBOUNDED,
+    /// L13: the primary excuses no standby.
+    NO_ABSENCE,
+    /// L13: a standby that returns promises although the primary has excused it.
+    ABSENCE_FORGOTTEN,
+    /// F13: the agent does not announce its shutdown.
+    SHUTDOWN_NOT_ANNOUNCED,
+    /// R1: no server starts without the decision log.
+    NO_OFFLINE_START,
+    /// T1: a fenced primary resumes without waiting for the other servers.
+    RESUMES_WITHOUT_CONSENT,
+    /// T1: the other servers consent, but still take part in an election of the failover service.
+    CONSENT_NOT_BINDING,
+    /// C3: the failover service assumes that the primary of an attached cluster has a lease at once.
+    ATTACH_ASSUMED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

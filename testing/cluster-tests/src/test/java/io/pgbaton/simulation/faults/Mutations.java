@@ -152,6 +152,19 @@ public final class Mutations {
     }
 
     private Inbound seenAs(Inbound inbound, ClusterView view) {
+        if (has(Mutation.ATTACH_ASSUMED)
+                && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
+                && changed.reason() == Reason.CLUSTER_ATTACHED) {
+            ClusterPolicy policy = changed.view().policy();
+            return new Inbound.DecisionIn(
+                    partition,
+                    new Decision.ViewChanged(
+                            changed.view().with(policy.with(policy.leaseTerms().withoutStandalone())),
+                            changed.basedOn(),
+                            changed.reason(),
+                            ""),
+                    at);
+        }
         if (has(Mutation.STOP_ASSUMED) && inbound instanceof Inbound.RequestIn(int partition, Request request)) {
             return new Inbound.RequestIn(partition, confirmed(request));
         }

@@ -63,6 +63,8 @@ final class OperationDrills {
                 cluster.chance().percent(50)
                         ? EnumSet.of(Fault.KAFKA_DATA_LOST)
                         : EnumSet.of(Fault.STATE_LOST, Fault.STATE_OLDER, Fault.STRANGER_WRITES));
+        // a second operation would replace the one that this drill follows
+        faults.remove(Fault.POLICY_CHANGED);
         OperationAction action = cluster.chance()
                 .of(List.of(
                         new OperationAction.Restart(null),

@@ -67,9 +67,16 @@ final class FreezeHandler {
             return;
         }
         Decision.Freeze election = move.election();
+        if (agent.log().orders().openElection().isEmpty()) {
+            executor.done();
+            return;
+        }
         Grants grants = env.world().mutations().has(Mutation.IGNORE_GRANT)
                 ? Grants.NONE
                 : agent.lease().grants();
+        if (agent.lease().isExcused() && !env.world().mutations().has(Mutation.ABSENCE_FORGOTTEN)) {
+            grants = grants.unlimited();
+        }
         FreezeReply reply = FreezeReply.to(
                 election,
                 agent.standing(),

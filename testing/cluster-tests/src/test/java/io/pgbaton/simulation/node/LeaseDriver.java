@@ -1,6 +1,7 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.lease.Absence;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
@@ -19,6 +20,7 @@ import io.pgbaton.simulation.runtime.Program;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the pure [LeaseClock] and [Grants] to the simulation: heartbeat acknowledgments, claims, grants and the
@@ -108,7 +110,12 @@ final class LeaseDriver {
     }
 
     void lead(ClusterView view) {
-        clock = clock().lead(LeaseClock.Leadership.of(view, env.self().node()), now());
+        LeaseClock.Leadership next = LeaseClock.Leadership.of(view, env.self().node());
+        clock = clock().lead(
+                        env.host().disk().earlierRelease
+                                ? new LeaseClock.Leadership(next.term(), next.view(), next.voters())
+                                : next,
+                        now());
     }
 
     void ended() {
@@ -249,18 +256,35 @@ final class LeaseDriver {
                 env.world().mutations().has(Mutation.CONFIGURED_GRANT) ? 0 : asked.length());
         PrimaryPosition position = agent.memory().position();
         String peerAddress = env.world().peers().address(follower);
+        LeaseRecord file = env.host().disk().lease;
+        Absence.Query query = clock.absenceQuery(follower, file == null ? Set.of() : file.excused(), now());
         env.world().network().sendOnce(env.host().address(), peerAddress, () -> {
             AgentEnvironment.Grantor peer = env.world().peers().grantor(follower);
             if (peer != null) {
-                peer.onGrantRequest(request, position, reply -> onGrantResponse(peerAddress, asked, reply));
+                peer.onGrantRequest(
+                        request,
+                        position,
+                        reply -> onGrantResponse(
+                                peerAddress,
+                                asked,
+                                reply,
+                                reply != AgentEnvironment.Grantor.Reply.REFUSED
+                                                && peer instanceof SimulatedAgent standby
+                                                && !env.host().disk().earlierRelease
+                                        ? standby.lease().notice(request, query)
+                                        : null));
             }
         });
     }
 
     private void onGrantResponse(
-            String peerAddress, LeaseClock.SentGrantRequest asked, AgentEnvironment.Grantor.Reply reply) {
+            String peerAddress,
+            LeaseClock.SentGrantRequest asked,
+            AgentEnvironment.Grantor.Reply reply,
+            Absence.@Nullable Notice notice) {
         env.world().network().sendOnce(peerAddress, env.host().address(), program.callback(() -> {
             grantRequestedAt.remove(asked.from());
+            clock = clock.noticed(asked, env.world().mutations().has(Mutation.NO_ABSENCE) ? null : notice, now());
             if (reply != AgentEnvironment.Grantor.Reply.REFUSED) {
                 clock = clock.granted(asked, reply == AgentEnvironment.Grantor.Reply.VOTE, now());
                 refreshFile();
@@ -286,5 +310,32 @@ final class LeaseDriver {
         Grants.Response answer = grants.evaluate(request, standing, clock.leads(), rules, now());
         grants = answer.updated();
         return answer.granted();
+    }
+
+    private Absence.@Nullable Notice notice(Grants.Request request, Absence.Query query) {
+        NodeDisk disk = env.host().disk();
+        if (disk.full || promising || agent.standing().promised().isAbove(request.term())) {
+            return null;
+        }
+        disk.absence = Absence.after(disk.absence, request, query, agent.isStopping(), program.incarnation());
+        return disk.absence
+                .flatMap(absence -> absence.noticeFor(request, program.incarnation()))
+                .orElse(null);
+    }
+
+    boolean isExcused() {
+        return env.host()
+                .disk()
+                .absence
+                .filter(absence -> absence.binds(agent.standing(), agent.log().view()))
+                .isPresent();
+    }
+
+    boolean isPromising() {
+        return promising;
+    }
+
+    void consented(Term term, long sentAt) {
+        clock = clock.consented(term, sentAt, now());
     }
 }

@@ -3,6 +3,7 @@ package io.pgbaton.simulation.node;
 import io.pgbaton.agent.decide.DetachRules;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
+import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -135,8 +136,9 @@ final class MoveExecutor {
         }
         retention.maintain(agent.log().view());
         MoveSituation situation = situation();
-        Move move = DetachRules.next(situation, env.host().disk().detached)
+        Move next = DetachRules.next(situation, env.host().disk().detached)
                 .orElseGet(() -> env.world().mutations().nextMove(situation));
+        Move move = agent.isStopping() ? ShutdownRules.restrict(next) : next;
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
             lineage.update();
@@ -205,7 +207,8 @@ final class MoveExecutor {
                         true,
                         since,
                         null,
-                        agent.installation()));
+                        agent.installation(),
+                        agent.terms().offlineView()));
     }
 
     private void execute(Move move) {

@@ -2,6 +2,7 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.RepairAttempts;
+import io.pgbaton.agent.lease.Absence;
 import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -9,6 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.simulation.postgres.SimulatedReplay;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An agent's state directory and configuration, which survive any crash. Each field changes atomically, as with a
@@ -57,6 +59,12 @@ public final class NodeDisk {
 
     /// The file `detached`.
     public boolean detached;
+
+    /// The files of an absence. The copy in the data directory survives the loss of the state directory.
+    public Optional<Absence> absence = Optional.empty();
+
+    /// Whether the agent is of a release without the rules L11 to L13, T1, F13 and C3.
+    public boolean earlierRelease;
 
     public NodeDisk(NodeProfile configured) {
         this.configured = configured;

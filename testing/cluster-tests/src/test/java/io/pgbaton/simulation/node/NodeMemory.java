@@ -58,7 +58,7 @@ final class NodeMemory {
                 && position.needsStoring(disk.position, last.server().wal())) {
             disk.position = position;
         }
-        if (votesFrom == null) {
+        if (votesFrom == null && log.view().policy().provisional() == null) {
             return Optional.empty();
         }
         if (!disk.full && log.view().version() > 0) {

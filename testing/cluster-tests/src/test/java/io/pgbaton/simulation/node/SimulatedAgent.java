@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -42,6 +43,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     private final AgentEnvironment env;
     private final Program program;
     private @Nullable Run run;
+    private @Nullable SimulatedTerms terms;
 
     public SimulatedAgent(AgentEnvironment env) {
         this.env = env;
@@ -61,6 +63,11 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         final String boot;
         DecisionLog log;
         boolean caughtUp;
+        boolean stopping;
+
+        @Nullable
+        AgentReport agent;
+
         long interruptions;
         ObservedServer observed;
         long sequence;
@@ -113,6 +120,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                 DecisionLog.unread(env.self().cluster(), env.self().node()),
                 ObservedServer.of(env.host().server(), false, false));
         run = current;
+        terms = new SimulatedTerms(env, this);
         program.then(() -> begin(current));
     }
 
@@ -141,6 +149,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             observePeriodically(current);
             beatPeriodically(current);
             current.executor.start();
+            terms().start();
         });
     }
 
@@ -190,17 +199,21 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     }
 
     private void apply(Run current, Decision decision) {
-        DecisionLog before = current.log;
-        Decision read = env.world().mutations().asReadByAgent(decision, before.view());
+        DecisionLog before = log();
+        Decision read = env.world().mutations().asReadByAgent(decision, current.log.view());
         if (read instanceof Decision.Claim claim) {
             current.lease.read(claim, before);
         }
-        current.log = before.read(read);
-        boolean urgent = !Objects.equals(before.orders(), current.log.orders())
-                || !before.view().term().equals(current.log.view().term())
-                || !before.view().primary().equals(current.log.view().primary());
-        if (urgent) {
-            current.interruptions++;
+        current.log = current.log.read(read);
+        interruptIfChanged(before);
+    }
+
+    void interruptIfChanged(DecisionLog before) {
+        DecisionLog after = log();
+        if (!Objects.equals(before.orders(), after.orders())
+                || !before.view().term().equals(after.view().term())
+                || !before.view().primary().equals(after.view().primary())) {
+            currentRun().interruptions++;
         }
     }
 
@@ -209,7 +222,26 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     }
 
     DecisionLog log() {
-        return currentRun().log;
+        return terms().effective(currentRun().log);
+    }
+
+    public SimulatedTerms terms() {
+        return Objects.requireNonNull(terms);
+    }
+
+    /// Accepts the guard's request to stop.
+    public void announceStop() {
+        if (program.isAlive() && !env.host().disk().earlierRelease) {
+            currentRun().stopping = true;
+        }
+    }
+
+    boolean isStopping() {
+        return currentRun().stopping;
+    }
+
+    Heartbeat lastHeartbeat() {
+        return compose(currentRun());
     }
 
     void served(Decision.Serve order) {
@@ -219,12 +251,12 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     /// Removes and returns the pending reinitialization, which runs only once.
     Optional<Decision.Clone> takeReinit() {
         Optional<Decision.Clone> pending = Optional.ofNullable(log().orders().reinit());
-        currentRun().log = log().withoutReinit();
+        currentRun().log = currentRun().log.withoutReinit();
         return pending;
     }
 
     boolean isCaughtUp() {
-        return currentRun().caughtUp;
+        return currentRun().caughtUp || (log().view().policy().provisional() != null && terms().offlineView() != null);
     }
 
     long interruptions() {
@@ -312,7 +344,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                 && new HeartbeatPace(env.self().rules()).maySkip(current.sent, next, millis - current.sentAt);
         Heartbeat sent = skips ? next : beat();
         current.memory
-                .upkeep(current.log, sent, current.lease.clock().isValid(millis), millis)
+                .upkeep(log(), sent, current.lease.clock().isValid(millis), millis)
                 .ifPresent(offer -> report(offer, () -> {}));
         program.after(env.self().rules().heartbeat() * MILLION, () -> beatPeriodically(current));
     }
@@ -356,6 +388,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         report(heartbeat, () -> {
             reportPosition(heartbeat);
             current.lease.acknowledged(sent);
+            terms().acknowledged(sent.sentAt());
         });
         long millis = program.clock().nanos() / MILLION;
         NodeDescribed.Condition condition = current.observed.restore(env.host().server());
@@ -367,6 +400,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         ParameterReport parameters = parameterReport(current);
         changed |= !Objects.equals(parameters, current.parameters);
         current.parameters = parameters;
+        AgentReport agent = terms().report();
+        changed |= !Objects.equals(agent, current.agent);
+        current.agent = agent;
         if (changed || millis - current.described >= DESCRIBE_EVERY) {
             current.described = millis;
             report(
@@ -379,7 +415,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                             env.host().disk().busyPooler ? new NodeDescribed.Pooler(null) : null,
                             condition,
                             null,
-                            parameters),
+                            parameters,
+                            agent),
                     () -> {});
         }
         return heartbeat;

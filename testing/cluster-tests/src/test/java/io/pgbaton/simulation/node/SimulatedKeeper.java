@@ -42,6 +42,7 @@ public final class SimulatedKeeper {
         Mutations mutations = env.world().mutations();
         boolean mayRenew = lease.mayRenew(now()) || mutations.has(Mutation.KEEPER_UNBOUNDED);
         if (mayRenew
+                && !disk.earlierRelease
                 && lease.isAgentOverdue(now())
                 && !mutations.has(Mutation.NO_KEEPER)
                 && env.host().server().hasPostmaster()
