@@ -22,24 +22,21 @@ import org.junit.jupiter.api.DynamicTest;
 ///
 /// The system property `pgbaton.scenarios` selects scenarios by name, as in `host-gone,poison`.
 enum ChaosShard {
-    FEATURES(1, ""),
-    FAULTS(1, ""),
-    SWITCHOVER(1, ""),
-    /// Rule V2 holds only if the guard restarts a killed agent within the lease, which takes longer on a busy machine.
-    MISTAKES(1, "lease=10s"),
-    /// Kafka needs at least 7 s to fence a lost broker, so a lease of 6 s survives only through the grace period.
+    FEATURES(1),
+    FAULTS(1),
+    SWITCHOVER(1),
+    MISTAKES(1),
+    ROUTINE(1),
     /// Seed 2 makes the standbys lag before the power loss.
-    OUTAGES(2, "lease=6s"),
-    SECURITY(1, "lease=10s"),
+    OUTAGES(2),
+    SECURITY(1),
     /// Requires an unpacked older distribution in the system property `pgbaton.upgrade.from`.
-    UPGRADE(1, "");
+    UPGRADE(1);
 
     private final int seed;
-    private final String agentSetting;
 
-    ChaosShard(int seed, String agentSetting) {
+    ChaosShard(int seed) {
         this.seed = seed;
-        this.agentSetting = agentSetting;
     }
 
     private static ChaosShard of(ScenarioCatalog topic, Scenario scenario) {
@@ -47,13 +44,14 @@ enum ChaosShard {
             case HOSTS ->
                 switch (scenario.name()) {
                     case "host-gone", "primary-isolated" -> FEATURES;
-                    case "agent-killed" -> MISTAKES;
+
                     default -> FAULTS;
                 };
             case ROUTING -> scenario.name().startsWith("switchover-") ? SWITCHOVER : FEATURES;
             case CONTROL_PLANE, TAKEOVERS, DISKS_AND_CLOCKS -> FAULTS;
             case SWITCHOVERS -> SWITCHOVER;
             case MISTAKES -> MISTAKES;
+            case ROUTINE -> scenario.name().equals("agent-trouble") ? FEATURES : ROUTINE;
             case OUTAGES -> OUTAGES;
             case SECURITY -> SECURITY;
             case UPGRADES -> UPGRADE;
@@ -84,9 +82,7 @@ enum ChaosShard {
                 "--seed=" + seed,
                 "--logs=" + ChaosProcess.LOGS,
                 "--only=" + String.join(",", namesOf(scenarios))));
-        if (!agentSetting.isEmpty()) {
-            arguments.addAll(List.of("--agent", agentSetting));
-        }
+
         String olderVersion = System.getProperty("pgbaton.upgrade.from", "");
         if (this == UPGRADE && !olderVersion.isEmpty()) {
             arguments.add("--upgrade-from=" + olderVersion);

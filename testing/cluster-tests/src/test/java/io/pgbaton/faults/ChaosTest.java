@@ -34,6 +34,12 @@ class ChaosTest {
     }
 
     @TestFactory
+    @Tag("chaos-routine")
+    Stream<DynamicTest> routine() {
+        return ChaosShard.ROUTINE.tests();
+    }
+
+    @TestFactory
     @Tag("chaos-outages")
     Stream<DynamicTest> outages() {
         return ChaosShard.OUTAGES.tests();

@@ -37,7 +37,7 @@ class AlertDeliveryTest {
     private final List<String> rows = new ArrayList<>();
 
     @RegisterExtension
-    static final Sandbox sandbox = Sandbox.withDefaultLease("--clusters", "3", "--standbys", "2");
+    static final Sandbox sandbox = Sandbox.with("--clusters", "3", "--standbys", "2");
 
     private AlertingStack combined;
     private AlertingStack rulesOnly;

@@ -68,12 +68,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
 
     /// Takes the options of `./sandbox up`.
     static Sandbox with(String... options) {
-        // a slow machine takes seconds to restart a killed agent, which must return within its lease
-        return new Sandbox(Stream.concat(Stream.of("--agent", "lease=10s"), Stream.of(options))
-                .toList());
-    }
 
-    static Sandbox withDefaultLease(String... options) {
         return new Sandbox(List.of(options));
     }
 

@@ -51,11 +51,7 @@ final class ContainerFleet implements AutoCloseable {
         // remove the containers of a killed run
         run("docker compose ls -aq --filter name=" + NAME + " | xargs -rI% docker compose -p % down -v");
         ComposeContainer compose = new ComposeContainer(
-                        NAME,
-                        REPOSITORY.resolve("docker-compose.yml").toFile(),
-                        Path.of("src", "test", "resources", "containers.yml")
-                                .toAbsolutePath()
-                                .toFile())
+                        NAME, REPOSITORY.resolve("docker-compose.yml").toFile())
                 .withEnv("FAILOVER_PORT", "0")
                 .withEnv("MONITOR_PORT", "0")
                 .withEnv("NOTIFIER_PORT", "0")

@@ -16,7 +16,7 @@ public record FailoverFault(String scenario, String agentSettings, String target
                 withDefaults("postmaster-stopped", "at most 3,500 ms, none lost"),
                 withDefaults("primary-isolated", "at most 4,000 ms, recovery in 15 s"),
                 withDefaults("agent-killed", "no failover"),
-                withDefaults("agent-stopped", "no second writer"),
+                withDefaults("agent-stopped", "no failover"),
                 withDefaults("kafka-gone", "no failover"),
                 withDefaults("service-killed-freezing-other", "completed by the other service"),
                 withDefaults("service-killed-promoting-other", "completed by the other service"),

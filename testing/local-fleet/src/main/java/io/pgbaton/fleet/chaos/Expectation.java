@@ -12,6 +12,9 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
     /// Clients notice nothing, and the primary's PostgreSQL is not restarted.
     public static final Expectation UNDISTURBED = noFailover(Duration.ofMillis(500));
 
+    /// Clients may have to wait, but the primary's PostgreSQL is not restarted.
+    public static final Expectation DELAYED = noFailover(Duration.ofSeconds(20));
+
     /// How many times the primary role may move to another node.
     public enum Handovers {
         NONE(0, 0),

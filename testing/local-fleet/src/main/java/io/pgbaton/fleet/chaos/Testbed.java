@@ -380,6 +380,11 @@ public final class Testbed {
         }
     }
 
+    /// Waits for the keeper, which starts after a promotion.
+    public void awaitKeeper() {
+        poll("the keeper of " + primary.label() + " to renew the lease", host(primary)::isLeaseKept);
+    }
+
     /// Waits until the fleet can survive another fault, and acknowledges failovers as an operator would.
     public void rearmFleet() {
         if (hosts.isSimulated()) {
@@ -423,7 +428,7 @@ public final class Testbed {
 
     /// Stops the clients and evaluates what they observed.
     ScenarioResult result(Scenario scenario, long recoveryMillis) {
-        if (expectation.equals(Expectation.UNDISTURBED)) {
+        if (expectation.equals(Expectation.UNDISTURBED) || expectation.equals(Expectation.DELAYED)) {
             checkPrimaryKeptRunning();
         }
         ClientImpact impact = observer.impact(recoveryMillis);

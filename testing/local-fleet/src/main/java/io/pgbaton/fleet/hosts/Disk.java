@@ -56,6 +56,11 @@ public final class Disk implements AutoCloseable {
                 + FREE_MB_WHEN_FULL + "))M '" + filler() + "'");
     }
 
+    /// Blocks all writes for `duration`, as a snapshot does.
+    public void freeze(Duration duration) {
+        shell("fsfreeze -f '" + mountPoint + "'; sleep " + duration.toSeconds() + "; fsfreeze -u '" + mountPoint + "'");
+    }
+
     public void empty() {
         shell("rm -f '" + filler() + "'");
     }

@@ -71,6 +71,19 @@ public final class Host {
         }
     }
 
+    /// Whether the keeper has renewed the current lease.
+    public boolean isLeaseKept() {
+        Path state = fleet.folder().agentState(node);
+        try {
+            Path renewal = Path.of(Files.readString(state.resolve("runtime")).strip(), "lease.keeper");
+            return Files.readAllLines(renewal).stream()
+                    .filter(line -> line.startsWith("term="))
+                    .anyMatch(Files.readAllLines(state.resolve("lease"))::contains);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     /// Returns how many agents have started on this host and read the decision log.
     public long agentStarts() {
         try (Stream<String> log = Files.lines(fleet.folder().agentLog(node), StandardCharsets.ISO_8859_1)) {

@@ -13,7 +13,6 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.postgres.PostgresProcesses;
 import io.pgbaton.fleet.process.ProcessId;
-import io.pgbaton.fleet.process.ProcessUsage;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FleetComponent;
 import io.pgbaton.fleet.run.Host;
@@ -42,9 +41,6 @@ final class RollingUpgrade {
     /// Long enough for a primary to stop if the previous step broke its lease.
     private static final Duration OBSERVATION = Duration.ofSeconds(4);
 
-    /// On a 2 GHz CPU, a failover service uses 0.3 to 0.7 cores during its warm-up, and about 0.1 afterward.
-    private static final double IDLE_CORES = 0.15;
-
     private RollingUpgrade() {}
 
     private static void upgradeServices(Testbed testbed) {
@@ -57,20 +53,6 @@ final class RollingUpgrade {
                     instance.name() + " to become ready",
                     new ReadinessProbe(instance, testbed.fleet().login())::isReady);
         }
-        // The simulated hosts share their CPUs, so the services' warm-up would slow down the database hosts.
-        testbed.poll("the failover services to finish their warm-up", () -> {
-            double before = meanServiceCpuSeconds(testbed);
-            testbed.hold(OBSERVATION);
-            return meanServiceCpuSeconds(testbed) - before < IDLE_CORES * OBSERVATION.toSeconds();
-        });
-    }
-
-    private static double meanServiceCpuSeconds(Testbed testbed) {
-        return testbed.fleet().plan().failovers().stream()
-                .map(instance -> testbed.fleet().process(instance.name()).orElseThrow())
-                .mapToDouble(process -> ProcessUsage.of(process).cpuSeconds())
-                .average()
-                .orElseThrow();
     }
 
     /// Follows the documented order, with the primary last. No acknowledged row may be lost.

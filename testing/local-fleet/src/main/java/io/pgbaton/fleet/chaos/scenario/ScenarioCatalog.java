@@ -19,6 +19,8 @@ public enum ScenarioCatalog {
     MISTAKES,
     /// Faults of the only broker and the only failover service.
     CONTROL_PLANE,
+    /// Reboots, load and policy changes.
+    ROUTINE,
     /// Faults of one of two failover services.
     TAKEOVERS,
     DISKS_AND_CLOCKS,
@@ -51,6 +53,14 @@ public enum ScenarioCatalog {
                                 LoginMistakes.all(),
                                 KafkaMistakes.all()));
             case CONTROL_PLANE -> on(FleetLayout.STANDARD, List.of(KafkaFaultScenarios.all()));
+            case ROUTINE ->
+                on(
+                        FleetLayout.STANDARD,
+                        List.of(
+                                RoutineScenarios.all(),
+                                OfflineScenarios.all(),
+                                PolicyScenarios.all(),
+                                List.of(RoutineScenarios.saturation())));
             case TAKEOVERS -> on(FleetLayout.TWO_SERVICES, List.of(KafkaFaultScenarios.withTwoServices()));
             case DISKS_AND_CLOCKS ->
                 on(

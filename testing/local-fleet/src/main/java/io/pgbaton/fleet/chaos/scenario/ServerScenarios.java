@@ -50,17 +50,13 @@ final class ServerScenarios {
                         "the primary's agent is killed",
                         Expectation.noFailover(MAX_NORMAL_GAP),
                         ServerScenarios::agentKilled),
-                new Scenario(
-                        4,
-                        "agent-stopped",
-                        "the primary's agent is frozen",
-                        Expectation.atMostOneFailover(),
-                        testbed -> {
-                            testbed.host(testbed.primary()).hang(FaultTarget.AGENT);
-                            testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(8));
-                            testbed.host(testbed.primary()).resume();
-                            testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(5));
-                        }),
+                new Scenario(4, "agent-stopped", "the primary's agent is frozen", Expectation.UNDISTURBED, testbed -> {
+                    testbed.awaitKeeper();
+                    testbed.host(testbed.primary()).hang(FaultTarget.AGENT);
+                    testbed.hold(Duration.ofSeconds(30), Duration.ofSeconds(8));
+                    testbed.host(testbed.primary()).resume();
+                    testbed.hold(Duration.ofSeconds(10), Duration.ofSeconds(5));
+                }),
                 hung("postmaster-stopped", "the primary's postmaster is frozen", FaultTarget.POSTMASTER),
                 hung("server-stopped", "every process of the primary's server is frozen", FaultTarget.POSTGRES),
                 new Scenario(
