@@ -40,6 +40,8 @@ x-agent: &agent
   restart: unless-stopped
   # The agent is not an init process, so the container needs one to reap orphaned PostgreSQL processes.
   init: true
+  # The primary switches over before it stops.
+  stop_grace_period: 150s
   secrets:
     - postgres_password
   depends_on:

@@ -21,7 +21,7 @@ final class DaemonOptions {
             arity = "0..1",
             fallbackValue = WaitSeconds.USE_DEFAULT,
             converter = WaitSeconds.class,
-            description = "Maximum time to wait (default: 15 to start, 90 to stop)")
+            description = "Maximum time to wait (default: 15 to start, 150 to stop)")
     private @Nullable Integer waitSeconds;
 
     @Option(

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "stop",
         description = {
             "Stops the agent on this host and waits until it has exited. Runs agent_service_stop_command from agent.conf (default: systemctl stop pgbaton-agent).",
-            "PostgreSQL is shut down together with the agent. On the primary this causes a switchover, so the command requires --force there. To reload agent.conf without stopping the agent, run systemctl reload pgbaton-agent."
+            "PostgreSQL is shut down together with the agent, unless the cluster is detached. On the primary this causes a switchover, so the command requires --force there. To reload agent.conf without stopping the agent, run systemctl reload pgbaton-agent."
         },
         footer = {"", "Examples:", "  pgbaton daemon stop", "  pgbaton daemon stop -f /etc/pgbaton/agent.conf --dry-run"
         })
@@ -40,7 +40,7 @@ public final class DaemonStopCommand implements Verb {
         AgentConf conf = session.requiredAgentConf();
         AgentService service = AgentService.of(conf);
         AgentHealthProbe probe = AgentHealthProbe.of(conf);
-        Duration timeout = options.timeout(Duration.ofSeconds(90));
+        Duration timeout = options.timeout(Duration.ofSeconds(150));
         long start = System.nanoTime();
         if (!probe.isListening()) {
             throw service.failed(service.name() + " is not running: no response from " + service.address());
