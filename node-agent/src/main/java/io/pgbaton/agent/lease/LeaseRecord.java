@@ -101,7 +101,7 @@ public record LeaseRecord(
                     Long.parseLong(required(values, "peer")),
                     Long.parseLong(values.getOrDefault("view", "0")),
                     Long.parseLong(values.getOrDefault("length", "0")),
-                    Stream.ofNullable(values.get("excused"))
+                    Optional.ofNullable(values.get("excused")).stream()
                             .flatMap(list -> Stream.of(list.split(",", -1)))
                             .map(id -> new NodeId(Integer.parseInt(id)))
                             .collect(Collectors.toSet())));

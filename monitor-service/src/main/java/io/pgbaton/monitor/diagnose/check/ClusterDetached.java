@@ -3,6 +3,7 @@ package io.pgbaton.monitor.diagnose.check;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds a cluster that pgbaton does not manage. No other check applies to it.
@@ -24,7 +25,7 @@ public final class ClusterDetached implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
-        return Stream.ofNullable(now.view().policy().detached())
+        return Optional.ofNullable(now.view().policy().detached()).stream()
                 .map(detached ->
                         KIND.found(detached.by() + " detached the cluster. A failed primary will not be replaced."));
     }
