@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "acknowledge",
         description = {
-            "Acknowledges the last failover. To prevent flapping, another automatic failover is blocked until you "
-                    + "acknowledge the last one or minimum-failover-interval (default: 10 minutes) has passed."
+            "Acknowledges the last failover. Until then, or until minimum-failover-interval (default: 10 minutes) has passed, a crashed primary gets time to restart before another automatic failover."
         },
         footer = {"", "Examples:", "  pgbaton cluster acknowledge orders"})
 public final class ClusterAcknowledgeCommand implements Verb {

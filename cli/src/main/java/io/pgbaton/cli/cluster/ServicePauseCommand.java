@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "pause",
         description = {
-            "Pauses automatic failover and re-election for a cluster until the pause expires or you unpause it. "
+            "Pauses automatic failover for a cluster until the pause expires or you unpause it. "
                     + "Manual operations, such as a switchover, are still allowed. The pause persists across "
                     + "service restarts."
         },

@@ -10,7 +10,7 @@ import java.time.Duration;
 ///
 /// @param lease how long a primary may accept writes without renewing its lease
 /// @param drift the maximum clock rate difference between hosts; 0.01 is one percent
-/// @param minimumInterval a second failover within this interval requires an acknowledgement
+/// @param minimumInterval a second failover within this interval is subject to the flapping limit
 /// @param maximumLagBytes a standby that lags by more than this is not promoted automatically
 public record FailoverParameters(Duration lease, double drift, Duration minimumInterval, long maximumLagBytes) {
 

@@ -65,8 +65,9 @@ record CloneRequests(Situation situation) {
                     + " the only copy of another database; move it aside, then run `pgbaton standby clone`");
         }
         if (node.is(NodeCondition.STREAMING) && SynchronousSet.isIndispensable(situation, id)) {
-            return Feasibility.refused("strict synchronous mode requires " + name
-                    + ", so commits would block; add another standby first, or set synchronous-mode to on");
+            return Feasibility.refused(
+                    "strict synchronous mode requires " + name
+                            + ", so commits would block; add another standby first, or set synchronous_mode=on with pgbaton cluster policy set");
         }
         return Feasibility.possible(
                 "stop " + name,

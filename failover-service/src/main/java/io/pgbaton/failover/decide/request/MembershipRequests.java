@@ -83,7 +83,7 @@ final class MembershipRequests {
 
     private String indispensableMessage(NodeId node) {
         return "strict synchronous mode requires " + situation.name(node)
-                + ", and no other standby can replace it; add another standby first, or set synchronous-mode to on";
+                + ", and no other standby can replace it; add another standby first, or set synchronous_mode=on with pgbaton cluster policy set";
     }
 
     private List<String> downstreamOf(NodeId node) {

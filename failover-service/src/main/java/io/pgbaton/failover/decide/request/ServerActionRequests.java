@@ -112,7 +112,7 @@ final class ServerActionRequests {
         if (SynchronousSet.isIndispensable(situation, node)) {
             return Feasibility.refused("strict synchronous mode requires " + name
                     + ", and no other standby can replace it, so commits would"
-                    + " block; add another standby first, or set synchronous-mode to on");
+                    + " block; add another standby first, or set synchronous_mode=on with pgbaton cluster policy set");
         }
         return Feasibility.possible(
                 "stop " + name + " and keep it down until `pgbaton node service --action=start` is run");

@@ -13,7 +13,7 @@ public final class PrimaryAgentSilent implements ClusterCheck {
                     Severity.WARNING,
                     "the primary's agent is not sending heartbeats, but its server is still streaming",
                     "Check the agent (`systemctl status pgbaton-agent`) and its connection to Kafka. Without the agent, the"
-                            + " lease expires and the guard stops the server. See `docs/troubleshooting/agent-not-starting.md`.")
+                            + " lease is kept for a minute, and then the guard stops the server. See `docs/troubleshooting/agent-not-starting.md`.")
             .withHealth(Health.DEGRADED);
 
     @Override

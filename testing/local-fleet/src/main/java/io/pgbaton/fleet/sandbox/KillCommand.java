@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
             "--what guard      only the guard; the agent and server run unguarded until `./sandbox start NODE`",
             "--what host       guard, agent and server at once; failover waits for the lease to expire",
             "",
-            "A second failover within 10 minutes requires `pgbaton cluster acknowledge CLUSTER`."
+            "Within 10 minutes of an unacknowledged failover, a crashed primary restarts in place."
         },
         mixinStandardHelpOptions = true)
 public final class KillCommand implements Runnable {
