@@ -82,6 +82,14 @@ final class DebianHosts implements AutoCloseable {
         await().atMost(TIMEOUT).until(() -> !container.isAlive());
     }
 
+    /// Shuts the host down through systemd.
+    void shutDown(String host) {
+        attempt(host, "systemctl poweroff --no-block");
+        Process container = Objects.requireNonNull(booted.get(host));
+        await().atMost(TIMEOUT).until(() -> !container.isAlive());
+        powerOff(host);
+    }
+
     ExternalCommand.Result attempt(String host, String script) {
         long init = Objects.requireNonNull(booted.get(host))
                 .children()

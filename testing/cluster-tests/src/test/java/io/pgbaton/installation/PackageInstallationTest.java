@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the commands of docs/installation/packages.md as printed, then cuts the primary's power.
+/// Runs the commands of docs/installation/packages.md as printed, maintains the hosts, then cuts the primary's power.
 @Tag("installation")
 class PackageInstallationTest {
 
@@ -34,6 +34,7 @@ class PackageInstallationTest {
             }
             followManual(hosts);
             assertRepeatable(hosts);
+            new HostMaintenance(hosts).assertCausesNoOutage();
             assertFailoverAndRewind(hosts);
             assertDoctorAndBundle(hosts);
             assertUpgradeKeepsPrimary(hosts);
@@ -129,7 +130,7 @@ class PackageInstallationTest {
         assertThat(hosts.run("db3", state)).isEqualTo(before);
     }
 
-    private static String sql(String statement) {
+    static String sql(String statement) {
         return "sudo -iu postgres psql -XAtc '" + statement + "'";
     }
 }
