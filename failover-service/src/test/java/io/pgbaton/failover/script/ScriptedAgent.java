@@ -80,6 +80,7 @@ public final class ScriptedAgent {
 
     /// Whether it has announced a clean shutdown.
     public boolean stopping;
+    public boolean detached;
     private @Nullable RequestId held;
     /// The contents of its [ParameterReport].
     public int starts;
@@ -172,7 +173,7 @@ public final class ScriptedAgent {
                                 500,
                                 stopping,
                                 false,
-                                false,
+                                detached,
                                 view.members().stream()
                                         .map(ClusterView.Member::node)
                                         .toList(),

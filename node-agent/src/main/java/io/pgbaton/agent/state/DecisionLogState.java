@@ -48,7 +48,7 @@ public final class DecisionLogState {
         }
     }
 
-    private void noteUrgency(DecisionLog before) {
+    private synchronized void noteUrgency(DecisionLog before) {
         DecisionLog after = log();
         if (!Objects.equals(before.orders(), after.orders())
                 || !before.view().term().equals(after.view().term())

@@ -58,6 +58,20 @@ class IncidentRulesTest {
     }
 
     @Test
+    void waitsForAHostThatWasShutDownCleanly() {
+        ClusterEvent failure = Events.of(EventKind.STANDBY_FAILURE, "orders", "");
+        ClusterEvent shutdown = new ClusterEvent(
+                failure.id(),
+                failure.at(),
+                failure.cluster(),
+                failure.subject(),
+                new ClusterEvent.Outcome(false, failure.outcome().severity(), "", Map.of("reason", "NODE_STOPPING")));
+
+        assertThat(rules.delay(Notice.of(failure))).hasSeconds(10);
+        assertThat(rules.delay(Notice.of(shutdown))).hasSeconds(610);
+    }
+
+    @Test
     void ignoresSecondAcknowledgement() {
         Notice down = apply(EventKind.SERVER_DOWN, 0);
 

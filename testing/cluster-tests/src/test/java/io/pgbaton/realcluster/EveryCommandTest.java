@@ -107,6 +107,8 @@ class EveryCommandTest {
                 "cluster history --json",
                 "cluster explain --json",
                 "cluster what-if",
+                "cluster policy show",
+                "cluster policy show --json",
                 "cluster what-if n2 --json",
                 "cluster matrix",
                 "cluster matrix --csv",
@@ -188,6 +190,7 @@ class EveryCommandTest {
                 "node service --action=reload --node-id 1 --dry-run",
                 "node service --action=checkpoint --node-id 1 --dry-run",
                 "service pause --for 2h --dry-run",
+                "cluster detach --dry-run",
                 "cluster label team=payments --dry-run",
                 "cluster cleanup --keep-history 7 --dry-run",
             })
