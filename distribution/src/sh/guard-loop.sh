@@ -16,6 +16,7 @@ keep_guard() {
     clock
     find_cgroup
     find_priority
+    raise_own_priority
     open_runtime
     stop_keeper
     adopt_agent
@@ -36,7 +37,7 @@ look() {
     keep_agent
     check_runtime
     keep_keeper
-    restore_session_priority
+    keep_session_priority
     take_request
     [ -z "$stopping" ] || stop_step
     [ -z "$watchdog$adopted" ] && [ -n "$agent" ] || poll=$CLOSE

@@ -1,9 +1,24 @@
 # shellcheck shell=sh
-# Makes the niceness of a restarted agent effective under autogroup scheduling (see sched(7)).
+# Makes the niceness of the guard and its agent effective under autogroup scheduling (see sched(7)).
 #
 # Outside a CPU cgroup, Linux then divides the CPU between sessions, and niceness applies only within one. Every
 # PostgreSQL process is a session, so the agent would get no more than a single backend. The session's priority is
-# raised only briefly, because clones and rewinds run in it too.
+# raised only briefly on a standby, because clones and rewinds run in it too.
+
+# A starting JVM of a higher priority would keep the guard from enforcing the lease. The guard's children inherit this.
+raise_own_priority() {
+    # shellcheck disable=SC2034 # the prefix of the agent's command
+    ! apart renice -15 -p $$ >/dev/null 2>&1 || priority=''
+}
+
+# shellcheck disable=SC2154 # the guard's other files set these variables
+keep_session_priority() {
+    if [ "$lease" = held ] || [ -n "$hup$next$old" ]; then
+        raise_session_priority "$now"
+    else
+        restore_session_priority
+    fi
+}
 
 # raise_session_priority UNTIL: does nothing in a session that another program leads, such as a login shell.
 raise_session_priority() {

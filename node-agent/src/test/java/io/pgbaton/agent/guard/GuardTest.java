@@ -50,11 +50,11 @@ class GuardTest {
     }
 
     @Test
-    void raisesAgentPriorityIfPermitted() throws IOException {
+    void raisesPrioritiesIfPermitted() throws IOException {
         guard.start("dash");
         String nice = mayRaisePriority() ? "-15" : "0";
         assertThat(niceOf(guard.awaitAgent().pid())).isEqualTo(nice);
-        assertThat(niceOf(guard.pid())).isEqualTo("0");
+        assertThat(niceOf(guard.pid())).isEqualTo(nice);
     }
 
     @ParameterizedTest
