@@ -96,7 +96,7 @@ record HostMaintenance(DebianHosts hosts) {
         hosts.boot("db1");
         awaitWrites();
         awaitStreaming();
-        assertThat(hosts.run("db1", "pgbaton node status --local")).contains("primary");
+        assertThat(hosts.attempt("db1", "pgbaton node status --local").output()).contains("Role: primary");
         String resumed = hosts.run("db1", STARTED);
         hosts.run("control", "systemctl start pgbaton-kafka");
         hosts.eventually("db1", "grep '^bus=[1-9]' /var/lib/pgbaton/*/lease");

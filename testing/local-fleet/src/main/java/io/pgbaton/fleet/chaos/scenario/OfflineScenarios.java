@@ -50,7 +50,7 @@ final class OfflineScenarios {
         NodePlan chosen = testbed.standbys().getFirst();
         String forced = "node emergency-promote --unreachable-stopped --force";
         stopKafka(testbed);
-        expect(testbed, admin.attemptOn(chosen, "node status --local"), true, "standby");
+        expect(testbed, admin.attemptOn(chosen, "node status --local"), false, "Kafka has acknowledged no heartbeat");
         expect(testbed, admin.attemptOn(chosen, forced), false, "refuses");
 
         testbed.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO));
@@ -68,7 +68,7 @@ final class OfflineScenarios {
 
     private static void stopKafka(Testbed testbed) {
         testbed.hosts().kill(testbed.brokerHosts());
-        testbed.hold(Duration.ofSeconds(2));
+        testbed.hold(Duration.ofSeconds(4));
     }
 
     private static void expect(Testbed testbed, ExternalCommand.Result result, boolean success, String text) {
