@@ -3,7 +3,7 @@
 #
 # Outside a CPU cgroup, Linux then divides the CPU between sessions, and niceness applies only within one. Every
 # PostgreSQL process is a session, so the agent would get no more than a single backend. The session's priority is
-# raised only briefly on a standby, because clones and rewinds run in it too.
+# raised only briefly while the server is down, because clones and rewinds run in it too.
 
 # A starting JVM of a higher priority would keep the guard from enforcing the lease. The guard's children inherit this.
 raise_own_priority() {
@@ -13,7 +13,7 @@ raise_own_priority() {
 
 # shellcheck disable=SC2154 # the guard's other files set these variables
 keep_session_priority() {
-    if [ "$lease" = held ] || [ -n "$hup$next$old" ]; then
+    if [ -n "$postmaster$hup$next$old" ]; then
         raise_session_priority "$now"
     else
         restore_session_priority
