@@ -107,6 +107,9 @@ class LeaseEndTest {
 
     @Test
     void memberUnknownToPrimaryIsNoCandidateWhileLeaseMayBeHeld() {
+        // A newer agent would keep the node from becoming electable.
+        world.get(1).earlierRelease = true;
+        world.run(Duration.ofSeconds(1));
         // the primary stops reading and its peers keep granting, so it uses a view without node 4
         world.get(1).kafkaCut = true;
         world.get(2).reachesPrimary = true;
@@ -124,6 +127,14 @@ class LeaseEndTest {
         world.get(1).kafkaCut = false;
         assertThat(world.runUntil(() -> world.isSteady(4), Duration.ofSeconds(5)))
                 .isTrue();
+    }
+
+    @Test
+    void memberIsNotElectableUntilThePrimaryHasStoredIt() {
+        world.get(1).kafkaCut = true;
+        world.agent(4).upstream = new NodeId(1);
+        world.run(Duration.ofMillis(2500));
+        assertThat(world.view().member(new NodeId(4)).orElseThrow().electable()).isFalse();
     }
 
     @Test

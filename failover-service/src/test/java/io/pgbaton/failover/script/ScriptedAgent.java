@@ -81,6 +81,7 @@ public final class ScriptedAgent {
     /// Whether it has announced a clean shutdown.
     public boolean stopping;
     public boolean detached;
+    public boolean earlierRelease;
     private @Nullable RequestId held;
     /// The contents of its [ParameterReport].
     public int starts;
@@ -169,15 +170,17 @@ public final class ScriptedAgent {
                         restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of()),
                         null,
                         parameters(),
-                        new AgentReport(
-                                500,
-                                stopping,
-                                false,
-                                detached,
-                                view.members().stream()
-                                        .map(ClusterView.Member::node)
-                                        .toList(),
-                                0)));
+                        earlierRelease
+                                ? null
+                                : new AgentReport(
+                                        500,
+                                        stopping,
+                                        false,
+                                        detached,
+                                        view.members().stream()
+                                                .map(ClusterView.Member::node)
+                                                .toList(),
+                                        0)));
     }
 
     private @Nullable ParameterReport parameters() {
@@ -448,7 +451,11 @@ public final class ScriptedAgent {
             asked = freeze;
             return Optional.empty();
         }
-        if (view.isPrimary(node) && term.equals(Term.NONE)) {
+        if (view.isPrimary(node)
+                && (term.equals(Term.NONE)
+                        || (!isPrimary()
+                                && view.reign().timeline() != null
+                                && view.term().isAbove(term)))) {
             // rule L4: the agent can see that its node is not serving that term
             fenced = Term.highest(fenced, view.term());
         }

@@ -125,8 +125,12 @@ final class FenceRules {
     /// that was already primary must still release it. Otherwise a lease of this or an older term would be renewed
     /// by standbys, which would then never promise.
     private boolean hasElectionBeforeAdoption() {
-        boolean bound =
-                view.reign().timeline() != null || situation.lease().clock().begun();
+        // The failover service must assume that the primary of the previous term has resumed in this one (rule T1).
+        boolean successive =
+                state.term().isAbove(Term.NONE) && state.fenced().next().equals(view.term());
+        boolean bound = view.reign().timeline() != null
+                || successive
+                || situation.lease().clock().begun();
         return bound && log.orders().openElection().isPresent();
     }
 
