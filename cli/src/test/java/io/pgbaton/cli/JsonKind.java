@@ -11,6 +11,7 @@ import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.fleet.Topology;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.operation.OperationStatus;
+import io.pgbaton.contracts.policy.EffectivePolicy;
 import io.pgbaton.contracts.request.RequestStatus;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +33,7 @@ enum JsonKind {
             "Plan or progress of an operation",
             "operation show",
             "cluster config",
+            "cluster policy",
             "cluster restart",
             "fleet restart",
             "fleet evacuate",
@@ -41,6 +43,7 @@ enum JsonKind {
             "site switchover"),
     OPERATION_LIST(listOf(OperationStatus.class), "Recent operations", "operation list"),
     CLUSTER_CONFIG(listOf(ClusterConfiguration.class), "Managed parameters and their history", "cluster config"),
+    CLUSTER_POLICY(listOf(EffectivePolicy.class), "Failover settings of clusters", "cluster policy"),
     CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
     FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),
     CLUSTER_TOPOLOGY(one(Topology.class), "Replication topology", "cluster topology"),
@@ -115,7 +118,9 @@ enum JsonKind {
             "cluster label",
             "cluster acknowledge",
             "cluster accept-loss",
-            "cluster remove");
+            "cluster remove",
+            "cluster detach",
+            "cluster attach");
 
     private final Class<?> type;
     private final boolean list;
