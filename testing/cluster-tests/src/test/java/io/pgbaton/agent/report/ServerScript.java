@@ -45,6 +45,7 @@ public final class ServerScript {
     private Optional<String> stateDirectory = Optional.empty();
     private Map<String, Long> slots = Map.of();
     private boolean stalled;
+    private boolean leaseExpired;
     private long millis;
 
     private ServerScript() {
@@ -76,7 +77,8 @@ public final class ServerScript {
                         new GuardJournal(NONEXISTENT, () -> true),
                         Map::of,
                         () -> slots,
-                        () -> {}));
+                        () -> {}),
+                () -> leaseExpired);
     }
 
     /// Stores nothing, because the agent in a transcript never restarts.
@@ -124,6 +126,7 @@ public final class ServerScript {
         switch (words[0]) {
             case "run" -> run(Duration.parse("PT" + words[1]));
             case "state" -> state = ServerState.valueOf(words[1].toUpperCase(Locale.ROOT));
+            case "lease" -> leaseExpired = words[1].equals("expired");
             case "receiver" -> receive(words[1]);
             case "lacks" -> lag = Long.parseLong(words[1].split(" ", 2)[0]);
             case "login" -> refusal = parseError(words[1]).map(error -> new StatusProbe.Rejected(error[0], error[1]));

@@ -277,7 +277,7 @@ public final class Faults {
         undo(handover + 200 * MILLION + time, host::boot);
     }
 
-    void setPolicy(Map<String, String> values) {
+    public void setPolicy(Map<String, String> values) {
         Operation operation = new Operation(
                 new RequestId("policy" + cluster.scheduler().now()),
                 "alice",

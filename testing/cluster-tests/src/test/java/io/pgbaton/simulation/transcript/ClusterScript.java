@@ -13,6 +13,7 @@ import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.faults.DataDirectories;
 import io.pgbaton.simulation.faults.DuplicateAgent;
+import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.service.SimulatedService;
 import java.time.Duration;
@@ -95,6 +96,8 @@ final class ClusterScript {
                     service.restart();
                     cluster.services().start(service);
                 });
+            case "policy" -> new Faults(cluster, List.of()).setPolicy(Map.of(words[1], words[2]));
+            case "kafka" -> cluster.kafka().up(words[1].equals("returns"));
             case "heal" -> cluster.heal(node(words[1]));
             case "cut-inbound" ->
                 cluster.network().cut(SimulatedKafka.ADDRESS, host(words[1]).address());
@@ -108,6 +111,11 @@ final class ClusterScript {
             case "hang" -> host.server().program().stop();
             case "wake" -> host.server().program().resume();
             case "lose" -> host.powerOff();
+            case "shut-down" -> host.agent().announceStop();
+            case "emergency-promote" -> {
+                cluster.invariants().promotedInEmergency();
+                host.agent().terms().force(Set.of(cluster.primary()));
+            }
             case "boot" -> host.boot();
             case "freeze" -> host.agent().program().stop();
             case "kill" -> host.agent().program().kill();

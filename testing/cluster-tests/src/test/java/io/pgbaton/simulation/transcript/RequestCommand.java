@@ -26,6 +26,8 @@ record RequestCommand(List<String> words, Instant now) {
             case "plan" -> new Request.Switchover(node(), null, now.plus(Duration.parse("PT" + words.get(3))));
             case "accept-loss" -> words.size() > 2 ? new Request.AcceptLoss(node()) : new Request.AcceptLoss(null);
             case "confirm-stopped" -> new Request.AcceptLoss(null, true);
+            case "detach" -> new Request.DetachCluster();
+            case "attach" -> new Request.AttachCluster(null);
             case "register-node" -> new Request.RegisterNode(node());
             case "unregister" -> new Request.UnregisterNode(node(), words.contains("force"));
             case "follow" -> new Request.FollowUpstream(node(), node(3));

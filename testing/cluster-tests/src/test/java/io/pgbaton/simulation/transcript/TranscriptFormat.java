@@ -49,6 +49,8 @@ final class TranscriptFormat {
         return switch (move) {
             case Move.Fence(Term term, var _, String reason) -> line("fences term " + term + ": " + reason);
             case Move.Start _ -> line("starts its server as a standby");
+            case Move.Detach _ -> line("detaches its server");
+            case Move.Attach _ -> line("attaches its server");
             case Move.Stop _ -> line("stops its server");
             case Move.Follow(NodeId upstream) -> line("follows n" + upstream);
             case Move.Rejoin(NodeId upstream, boolean _) -> line("rejoins n" + upstream);
