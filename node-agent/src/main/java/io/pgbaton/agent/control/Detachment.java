@@ -20,9 +20,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Executes the moves of rule C3. The file `detached` suspends the guard, and contains the ID of the last boot in which
-/// the
-/// server was running or started.
+/// Executes the moves of rule C3. The file `detached` suspends the guard, and contains the ID of the last boot in
+/// which the server was running or started.
 final class Detachment {
 
     private static final Logger LOG = LoggerFactory.getLogger(Detachment.class);
@@ -98,9 +97,8 @@ final class Detachment {
         }
     }
 
-    /// Runs when the agent of a detached node starts. After a reboot it starts the server, because no other service may
-    /// be
-    /// set up to do so.
+    /// Runs when the agent of a detached node starts. After a reboot it starts the server, because no other service
+    /// may be set up to do so.
     void resume() {
         try {
             server.observer().observe();

@@ -17,8 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Prepares the cluster for the shutdown of this node (rules F13, L13). The guard creates `stop.request`. The agent
-/// renames
-/// it to `stop.accepted`, and deletes that file when the guard may stop the server.
+/// renames it to `stop.accepted`, and deletes that file when the guard may stop the server.
 public final class ShutdownHandover implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandover.class);

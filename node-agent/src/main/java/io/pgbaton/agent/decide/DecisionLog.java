@@ -27,9 +27,8 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
         return new DecisionLog(self, view, orders, ignored, true);
     }
 
-    /// Returns the log on which a node acts after it has accepted `provisional` (rule T1). Like a lost log, it upholds
-    /// no
-    /// claim and is offered to the failover service.
+    /// Returns the log on which a node acts after it has accepted `provisional` (rule T1). Like a lost log, it
+    /// upholds no claim and is offered to the failover service.
     public DecisionLog under(ClusterView provisional) {
         boolean promoting = provisional.isPrimary(self) && provisional.phase() instanceof Phase.Promoting;
         // Version 0 keeps the new primary from reporting a synchronous set that it has not verified (rule F5).

@@ -15,8 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Builds the views on which agents agree without the failover service (rules T1, T2). They keep the version of the
-/// view
-/// that they are derived from.
+/// view that they are derived from.
 public final class ProvisionalViews {
 
     /// Keeps an emergency term above those of elections that only the unreachable nodes know.

@@ -12,8 +12,7 @@ public final class ShutdownRules {
     private ShutdownRules() {}
 
     /// Whether the node that was the primary must keep running: first for its switchover, and then to serve its WAL
-    /// tail.
-    /// `phaseMillis` counts from the stop request, the last change of phase or the end of the lease.
+    /// tail. `phaseMillis` counts from the stop request, the last change of phase or the end of the lease.
     public static boolean awaitsSwitchover(DecisionLog log, LeaseClock lease, long now, long phaseMillis) {
         boolean inTime = phaseMillis < RESPONSE_MILLIS;
         return switch (log.view().phase()) {

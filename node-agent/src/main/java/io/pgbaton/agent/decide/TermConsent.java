@@ -80,8 +80,7 @@ public record TermConsent(
     }
 
     /// Returns the view that the node stores for `proposed`. Parameters can run commands, so only a failover service
-    /// may
-    /// change them.
+    /// may change them.
     public ClusterView trusted(ClusterView proposed) {
         return proposed.with(proposed.policy()
                 .with(known.policy().managedState().with(proposed.policy().overrides())));

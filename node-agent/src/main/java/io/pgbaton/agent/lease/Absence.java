@@ -6,8 +6,7 @@ import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
 /// A grant without a time limit, which a standby gives when it shuts down while the primary has no Kafka route (rule
-/// L13).
-/// It is stored durably, and keeps the standby from promising until the primary has stopped relying on it.
+/// L13). It is stored durably, and keeps the standby from promising until the primary has stopped relying on it.
 ///
 /// @param id distinguishes the absences of one node
 public record Absence(Term term, NodeId primary, long id) {

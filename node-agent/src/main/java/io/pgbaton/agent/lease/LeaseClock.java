@@ -193,8 +193,7 @@ public final class LeaseClock {
     }
 
     /// Starts the lease of a provisional term, for which the consent of every required node counts as its grant (rule
-    /// T1).
-    /// `sentAt` precedes all of those requests.
+    /// T1). `sentAt` precedes all of those requests.
     public LeaseClock consented(Term term, long sentAt, long now) {
         long until = sentAt + Math.min(rules.length(), configured.length());
         Voters voters = leadership.voters();
@@ -235,8 +234,7 @@ public final class LeaseClock {
     }
 
     /// Extends the lease as far as it needs no request: for a standalone primary (rule L9), and with the grants of
-    /// excused
-    /// standbys (rule L13). `from` is the current time, rounded down.
+    /// excused standbys (rule L13). `from` is the current time, rounded down.
     public LeaseClock extendedAlone(long from, long now) {
         LeaseClock next = leadership.voters().standalone() && isValid(now)
                 ? deadlines(new Deadlines(true, kafka, peer, later(extended, from)))

@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Stores this standby's [Absence] in the state directory and in the data directory, so that a node with data that
-/// could
-/// be promoted keeps it when either is replaced (rule L13).
+/// could be promoted keeps it when either is replaced (rule L13).
 public final class AbsenceFile {
 
     private final List<Path> files;

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The latest lease record of each process that renews the lease (rule L12). They are kept in the memory-backed
-/// directory
-/// that the guard names in the file `runtime`, so that a frozen or slow file system delays no renewal. Without that
-/// directory, they are in the state directory.
+/// directory that the guard names in the file `runtime`, so that a frozen or slow file system delays no renewal.
+/// Without that directory, they are in the state directory.
 public final class LeaseRenewals {
 
     private final Path state;

@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.util.List;
 
 /// Routine maintenance of the primary `db1` and the standby `db2`, while a client on `control` keeps writing. The
-/// system
-/// property `pgbaton.rounds` repeats it.
+/// system property `pgbaton.rounds` repeats it.
 record HostMaintenance(DebianHosts hosts) {
 
     private static final List<String> SERVERS = List.of("db1", "db2");

@@ -21,8 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Hands a running cluster back to its administrator, and takes it over again (rule C3). The primary of a detached
-/// cluster
-/// has no lease, so no election may open.
+/// cluster has no lease, so no election may open.
 public record DetachRequests(Situation situation) {
 
     public static final String IS_DETACHED = "the cluster is detached; run `pgbaton cluster attach` first";

@@ -12,7 +12,6 @@ public record EffectivePolicy(ClusterId cluster, List<Entry> settings) {
     }
 
     /// One setting. `source` is `policy`, `default` for the failover service's configuration, or `agent.conf`. In the
-    /// last
-    /// case `value` is null, because each node has its own.
+    /// last case `value` is null, because each node has its own.
     public record Entry(String name, @Nullable String value, String source) {}
 }

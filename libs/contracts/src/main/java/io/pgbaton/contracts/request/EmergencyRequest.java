@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The request of `pgbaton node emergency-promote`. It reaches the agent as a file in its state directory that root
-/// must
-/// own (rule T2).
+/// must own (rule T2).
 ///
 /// @param expires when the command stops waiting for the agent
 /// @param unreachableStopped confirms that every server that does not respond is stopped
