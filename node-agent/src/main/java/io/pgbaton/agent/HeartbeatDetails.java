@@ -74,6 +74,7 @@ record HeartbeatDetails(
                 leases.isStopping(),
                 leases.isExcused(),
                 state.isDetached(),
+                serverObserver.isRestoring(),
                 leases.facts().view().stream()
                         .flatMap(view -> view.members().stream())
                         .map(ClusterView.Member::node)

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.election.ElectionCommands;
@@ -93,6 +94,7 @@ public final class WhileSteady {
         NodeEvidence primary = situation.of(situation.primary());
         boolean restarted = cause == Reason.PRIMARY_RELEASED
                 && !primary.isRestoring()
+                && primary.agent().filter(AgentReport::restoring).isEmpty()
                 && FreezeAnswers.isOfThisSystem(situation, situation.primary())
                 && situation.isReporting(situation.primary())
                 && primary.heartbeat()

@@ -81,6 +81,7 @@ public final class ScriptedAgent {
     /// Whether it has announced a clean shutdown.
     public boolean stopping;
     public boolean detached;
+    public boolean restoreRequested;
     public boolean earlierRelease;
     private @Nullable RequestId held;
     /// The contents of its [ParameterReport].
@@ -177,6 +178,7 @@ public final class ScriptedAgent {
                                         stopping,
                                         false,
                                         detached,
+                                        restoreRequested,
                                         view.members().stream()
                                                 .map(ClusterView.Member::node)
                                                 .toList(),

@@ -4,6 +4,7 @@ import io.pgbaton.agent.postgres.ControlFile;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.postgres.wal.ArchiveQueue;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.report.ArchiveBacklog;
@@ -55,6 +56,12 @@ public final class Observer {
 
     public Observation last() {
         return last;
+    }
+
+    /// Whether the data directory is set up for a point-in-time recovery.
+    public boolean isRestoring() {
+        Observation seen = last;
+        return new TargetedRecovery(directory).isRequested(seen.state(), seen.role());
     }
 
     /// Sets the probe that reports whether a primary can commit.

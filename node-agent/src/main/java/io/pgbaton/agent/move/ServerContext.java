@@ -1,11 +1,9 @@
 package io.pgbaton.agent.move;
 
 import io.pgbaton.agent.config.AgentConfig;
-import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
@@ -22,8 +20,7 @@ public record ServerContext(
 
     /// Whether the server is in a deliberate point-in-time recovery (rule C1).
     public boolean isRestoring() {
-        Observation last = observer.last();
-        return new TargetedRecovery(directory).isRequested(last.state(), last.role());
+        return observer.isRestoring();
     }
 
     /// Returns a one-line description of an exception for operators.

@@ -58,6 +58,17 @@ class LifecycleRequestsTest {
         world.run(Duration.ofSeconds(1));
     }
 
+    @Test
+    void restoredPrimaryDoesNotResumeBeforeItsProgressIsReported() {
+        stopPrimary();
+        world.get(1).restoreRequested = true;
+        world.get(1).startAsStandby();
+        world.run(SETTLE_TIME);
+
+        assertThat(world.phase()).isInstanceOf(Phase.Steady.class);
+        assertThat(world.view().term()).isEqualTo(new Term(1));
+    }
+
     private String obstacle(Request.Wish wish) {
         return switch (world.check(wish)) {
             case Feasibility.Refused refused -> "refused: " + refused.why();

@@ -80,6 +80,7 @@ public final class SimulatedTerms {
                         agent.isStopping() && !has(Mutation.SHUTDOWN_NOT_ANNOUNCED),
                         agent.lease().isExcused(),
                         disk.detached,
+                        env.host().server().files().target != null,
                         disk.view == null
                                 ? List.of()
                                 : disk.view.members().stream()
