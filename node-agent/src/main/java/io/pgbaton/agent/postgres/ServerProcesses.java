@@ -174,10 +174,18 @@ public final class ServerProcesses {
     private static boolean belongsHere(Path process, Path here) {
         try {
             Path workingDirectory = Files.readSymbolicLink(process.resolve("cwd"));
-            return workingDirectory.equals(here) && isServer(process);
+            return workingDirectory.equals(here)
+                    && isServer(process)
+                    && (sharesMounts(process) || Files.isSameFile(process.resolve("cwd"), here));
         } catch (IOException e) {
             return false; // The process has exited or belongs to another user.
         }
+    }
+
+    /// A server in a container can have another data directory with the same path.
+    private static boolean sharesMounts(Path process) throws IOException {
+        return Files.readSymbolicLink(process.resolve("ns/mnt"))
+                .equals(Files.readSymbolicLink(PROC.resolve("self/ns/mnt")));
     }
 
     private static boolean isServer(Path process) {

@@ -37,9 +37,13 @@ class InitAndJoinTest {
             String init = hosts.run("control", "pgbaton init --host control --pg-bindir " + postgres.directory());
             assertThat(init).contains("https://control:8742/login#code=");
             assertThat(hosts.run("db1", join(init))).contains("done: register this node as the primary");
+            String started = hosts.run("db1", sql("SELECT pg_postmaster_start_time()"));
             String token = hosts.run("control", "pgbaton token join --cluster orders --nodes 1");
             assertThat(hosts.run("db2", join(token) + " --host db2")).contains("done: clone the primary");
 
+            // Both servers have the same path, and each agent sees the other host's processes.
+            assertThat(hosts.run("db1", sql("SELECT pg_postmaster_start_time()")))
+                    .isEqualTo(started);
             hosts.run("db1", sql("CREATE TABLE t AS SELECT 42"));
             await().atMost(Duration.ofMinutes(2))
                     .pollDelay(Duration.ZERO)

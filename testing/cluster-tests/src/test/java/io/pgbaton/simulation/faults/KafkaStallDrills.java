@@ -62,8 +62,7 @@ final class KafkaStallDrills {
         faults.cutFromKafka(primary);
         primary.server().kill();
         cluster.run(Duration.ofNanos(stall));
-        if (cluster.reaches(
-                _ -> cluster.view().version() > version && !primary.server().isWritable(), Duration.ofSeconds(2))) {
+        if (cluster.reaches(_ -> cluster.view().version() > version, Duration.ofSeconds(2))) {
             throw new Violation("F1a: the election did not wait for a primary whose agent responds");
         }
     }
