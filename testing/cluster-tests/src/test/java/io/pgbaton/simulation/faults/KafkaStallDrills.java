@@ -55,6 +55,14 @@ final class KafkaStallDrills {
     /// The server crashes during a stall, and its agent is the last to reconnect. The election must wait for that
     /// agent, which has the WAL tail.
     void primaryReconnectsLast() {
+        // An older agent keeps the primary from resuming before the election (rule T1).
+        SimulatedHost standby = cluster.hosts().stream()
+                .filter(host -> host != primary)
+                .findFirst()
+                .orElseThrow();
+        standby.disk().earlierRelease = true;
+        standby.agent().program().kill();
+        cluster.run(Duration.ofSeconds(4));
         cluster.run(Duration.ofSeconds(4));
         long stall = chance.millis(8_000, 12_000);
         long version = cluster.view().version();
