@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
@@ -155,7 +156,7 @@ public final class ElectionCommands {
     /// F10).
     public static void reaffirm(Situation situation, DecisionBuilder draft, Phase.Freezing freezing) {
         NodeId same = situation.primary();
-        ClusterView.Reign old = situation.view().reign();
+        ClusterView.Reign old = withTimeline(situation);
         ClusterView.Reign reign = new ClusterView.Reign(
                 freezing.next(), same, old.systemId(), old.timeline(), old.opened(), old.before());
         String explanation =
@@ -167,5 +168,18 @@ public final class ElectionCommands {
                 new DecisionBuilder.Justification(Reason.PRIMARY_CAME_BACK, explanation));
         draft.mark(Milestone.of(Milestone.Kind.DECIDED));
         sendPromote(situation, draft, freezing.next(), new Target(same, null));
+    }
+
+    /// A promotion that was reported late opened its timeline in its own term, not in the reaffirmed one (rule R4).
+    private static ClusterView.Reign withTimeline(Situation situation) {
+        ClusterView.Reign reign = situation.view().reign();
+        return situation
+                .of(situation.primary())
+                .heartbeat()
+                .filter(heartbeat -> reign.timeline() == null
+                        && heartbeat.servesAs(Role.PRIMARY)
+                        && heartbeat.standing().term().equals(reign.term()))
+                .map(reign::confirmedBy)
+                .orElse(reign);
     }
 }
