@@ -96,7 +96,11 @@ public record Lineage(
     /// that are accounted for need no comparison; the caller clears it once that assumption has failed.
     public Comparison compare(
             List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs, boolean trusting) {
-        Optional<ClusterView.Opened> conflict = conflict(known, theirs::has);
+        // Servers that share a timeline also share its ancestors, whether or not the view records them.
+        boolean shared = theirs.has(ours.current())
+                && known.contains(openingOf(ours.current()))
+                && ours.ends().entrySet().stream().allMatch(theirs.ends().entrySet()::contains);
+        Optional<ClusterView.Opened> conflict = shared ? Optional.empty() : conflict(known, theirs::has);
         if (conflict.isPresent()) {
             return mayBeInherited(conflict.get().timeline(), known, ours, theirs)
                     ? new Comparison.Undetermined(conflict.get(), true)

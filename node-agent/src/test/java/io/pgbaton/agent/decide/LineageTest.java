@@ -104,6 +104,15 @@ class LineageTest {
     }
 
     @Test
+    void r4SharedTimelineAccountsForItsAncestors() {
+        Lineage twice = promoted(2, 5).attempting(new Term(6), new Timeline(2)).resolveAttempt(new Timeline(3));
+        TimelineHistory both = TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno\n2\t0/6000000\tno\n");
+
+        assertThat(twice.compare(List.of(opened(3, 6)), both, both, true)).isEqualTo(SAME);
+        assertThat(twice.compare(List.of(opened(3, 7)), both, both, true)).isEqualTo(other(2, 5));
+    }
+
+    @Test
     void noConflictIfOtherServerLacksTimeline() {
         TimelineHistory without =
                 TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno recovery target specified\n");
