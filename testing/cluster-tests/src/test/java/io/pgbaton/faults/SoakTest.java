@@ -15,20 +15,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A short `./bench soak`. Its first round restarts the only standby that has the last commits (rules S1, S3).
-@Tag("chaos-soak")
 class SoakTest {
 
     @Test
+    @Tag("chaos-soak")
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void strictModeKeepsEveryAcknowledgedValueUnderOverlappingFaults() throws IOException {
+        assertSoakPasses("--seed=1");
+    }
+
+    @Test
+    @Tag("chaos-upgrade")
+    @Timeout(value = 25, unit = TimeUnit.MINUTES)
+    void agentOfThePreviousReleaseKeepsTheGuarantees() throws IOException {
+        String older = System.getProperty("pgbaton.upgrade.from", "");
+        assumeTrue(!older.isEmpty(), "it requires the system property pgbaton.upgrade.from");
+        assertSoakPasses("--old-agent=" + older);
+    }
+
+    private static void assertSoakPasses(String option) throws IOException {
         String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);
         assumeTrue(PostgresBinaries.find().majorVersion() >= 14, "pg_amcheck requires PostgreSQL 14 or later");
 
         Path logs = ChaosProcess.LOGS.resolve("soak");
         JsonNode report;
-        try (ChaosProcess bench =
-                new ChaosProcess("soak", List.of("soak", "--faults=10", "--size=100", "--json", "--logs=" + logs))) {
+        try (ChaosProcess bench = new ChaosProcess(
+                "soak", List.of("soak", option, "--faults=10", "--size=100", "--json", "--logs=" + logs))) {
             report = bench.request("soak", JsonNode.class).get(0);
         }
 

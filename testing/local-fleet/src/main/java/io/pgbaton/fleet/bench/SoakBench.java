@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,6 +47,12 @@ final class SoakBench implements Runnable {
     private int megabytes = PgbenchDatabase.DEFAULT_MEGABYTES;
 
     @Option(
+            names = "--old-agent",
+            paramLabel = "DIR",
+            description = "run the agent of this unpacked distribution on the second node")
+    private @Nullable Path oldAgent;
+
+    @Option(
             names = "--logs",
             paramLabel = "DIR",
             description = "save the logs in a new subdirectory of DIR (default: ${DEFAULT-VALUE})")
@@ -56,7 +63,13 @@ final class SoakBench implements Runnable {
 
     @Override
     public void run() {
-        SoakOptions options = new SoakOptions(seed, faults, mode, binaries(), megabytes);
+        SoakOptions options = new SoakOptions(
+                seed,
+                faults,
+                mode,
+                binaries(),
+                megabytes,
+                Optional.ofNullable(oldAgent).map(Path::toAbsolutePath));
         Path directory = TestDirectories.create(logs.toAbsolutePath()
                 .resolve("soak-" + mode + "-" + seed + "-" + Instant.now().getEpochSecond()));
         ConsoleOutput console = ConsoleOutput.standard();

@@ -14,6 +14,8 @@ public enum FleetLayout {
     /// The clusters of [#ZONES] on an older version, so the fleet serves only one run. It has one broker, because
     /// older failover services often fail to take over their partitions on three.
     OLDER_VERSION(1, 2),
+    /// [#STANDARD], with the agent of an older version on the second node.
+    MIXED_AGENTS(1, 1),
     /// One three-node cluster and all services on the loopback network. Does not require root.
     LOOPBACK(1, 1);
 

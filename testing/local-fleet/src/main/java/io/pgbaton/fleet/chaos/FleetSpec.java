@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param failoverLines lines to add to every `failover.properties`
 /// @param postgresLines lines to add to every `postgresql.conf`
 /// @param postgres the PostgreSQL version, if it is not the installed one
-/// @param olderVersion the unpacked distribution for [FleetLayout#OLDER_VERSION]
+/// @param olderVersion the unpacked distribution for [FleetLayout#OLDER_VERSION] and [FleetLayout#MIXED_AGENTS]
 public record FleetSpec(
         boolean secured,
         List<String> agentLines,

@@ -92,9 +92,13 @@ public final class HostFleet implements AutoCloseable {
                 agentLines(needs, spec, root),
                 _ -> {
                     if (layout == FleetLayout.OLDER_VERSION) {
-                        Installation.find()
-                                .withCopyOf(spec.olderVersion().orElseThrow(), folder)
-                                .linkFrom(folder.installed());
+                        installOlder(spec, folder, folder.installed());
+                    } else if (layout == FleetLayout.MIXED_AGENTS) {
+                        installOlder(
+                                spec,
+                                folder,
+                                folder.installedOn(
+                                        plan.clusters().getFirst().nodes().get(1)));
                     }
                     provide(needs, plan, folder);
                 },
@@ -104,6 +108,12 @@ public final class HostFleet implements AutoCloseable {
         if (layout == FleetLayout.LOOPBACK) {
             createHistory();
         }
+    }
+
+    private static void installOlder(FleetSpec spec, FleetDirectory folder, Path link) {
+        Installation.find()
+                .withCopyOf(spec.olderVersion().orElseThrow(), folder)
+                .linkFrom(link);
     }
 
     private static Map<String, String> addresses(FleetPlan plan) {

@@ -83,6 +83,11 @@ public record FleetDirectory(Path root) {
         return root.resolve("installed");
     }
 
+    /// If this link exists, `node` runs the agent of the distribution to which it points.
+    public Path installedOn(NodePlan node) {
+        return installed().resolveSibling("installed-" + node.label().replace('/', '-'));
+    }
+
     public Path broker(int number) {
         return root.resolve("kafka-" + number);
     }

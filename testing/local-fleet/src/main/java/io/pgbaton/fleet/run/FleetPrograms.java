@@ -11,6 +11,7 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.sink.SinkMain;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -79,8 +80,10 @@ public record FleetPrograms(Installation installation, FleetDirectory folder, Fl
     }
 
     public DaemonCommand agent(NodePlan node) {
+        Path own = folder.installedOn(node);
         List<String> command = List.of(
-                installation.program("pgbaton-agent"),
+                (Files.isSymbolicLink(own) ? installation.withDistribution(own) : installation)
+                        .program("pgbaton-agent"),
                 "-f",
                 folder.agentConf(node).toString());
         return new DaemonCommand(command, common(), folder.agentLog(node));

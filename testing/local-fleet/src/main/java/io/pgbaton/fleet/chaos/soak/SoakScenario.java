@@ -44,7 +44,13 @@ public final class SoakScenario {
         FleetSpec spec = FleetSpec.of(true, List.of())
                 .withPostgres(options.postgres(), "shared_buffers = '128MB'")
                 .withFailoverLine(options.mode().failoverSetting());
-        try (HostFleet hosts = HostFleet.start(FleetLayout.STANDARD, Set.of(), spec, Optional.of(logs), console)) {
+        FleetLayout layout = options.oldAgent().isPresent() ? FleetLayout.MIXED_AGENTS : FleetLayout.STANDARD;
+        try (HostFleet hosts = HostFleet.start(
+                layout,
+                Set.of(),
+                options.oldAgent().map(spec::upgradingFrom).orElse(spec),
+                Optional.of(logs),
+                console)) {
             return hosts.asOperator(() -> runOn(hosts));
         }
     }
