@@ -123,7 +123,7 @@ public final class AlertGrouper implements DeliverySender {
     /// that alert open forever.
     private boolean hasOwnAlert(Delivery delivery) {
         return delivery.target().isPagingService()
-                && incidents.contextOf(delivery).notified();
+                && incidents.contextOf(delivery, clock.instant()).notified();
     }
 
     /// Whether the receiver was notified of the incident in a grouped message.

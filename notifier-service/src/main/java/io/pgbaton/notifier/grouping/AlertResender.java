@@ -58,7 +58,7 @@ public final class AlertResender {
     /// A resend does not start firing a new or inhibited incident, but keeps one firing that was already sent.
     private List<Notice> open(ReceiverId target) {
         Instant now = transport.clock().instant();
-        return incidents.open(target).stream()
+        return incidents.open(target, now).stream()
                 .flatMap(context -> context
                         .incident()
                         .filter(incident -> context.notified()

@@ -29,7 +29,7 @@ record DeliveryEvaluator(IncidentTracker incidents, SilenceTracker silences, Sup
     record Evaluated(Delivery delivery, NotificationVerdict verdict) {}
 
     Evaluated evaluate(Delivery due) {
-        IncidentTracker.IncidentContext context = incidents.contextOf(due);
+        IncidentTracker.IncidentContext context = incidents.contextOf(due, clock.instant());
         Delivery delivery = withInitialState(due, context);
         return new Evaluated(delivery, evaluate(delivery, context));
     }

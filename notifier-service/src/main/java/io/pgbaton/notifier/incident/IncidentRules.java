@@ -1,5 +1,6 @@
 package io.pgbaton.notifier.incident;
 
+import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record IncidentRules(Duration grace, Duration settle) {
 
     /// How long a host that was shut down cleanly may take to reboot before people are notified.
-    private static final Duration REBOOT_TIME = Duration.ofMinutes(10);
+    static final Duration REBOOT_TIME = Duration.ofMinutes(10);
 
     /// The classified event and the updated incident, which is empty if no incident changed.
     public record Step(Notice notice, Optional<Incident> incident) {}
@@ -137,11 +138,11 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     private Duration graceOf(Notice notice) {
-        return Reason.NODE_STOPPING
-                        .name()
-                        .equals(notice.event().outcome().data().get("reason"))
-                ? grace.plus(REBOOT_TIME)
-                : grace;
+        return isCleanShutdown(notice.event()) ? grace.plus(REBOOT_TIME) : grace;
+    }
+
+    static boolean isCleanShutdown(ClusterEvent event) {
+        return Reason.NODE_STOPPING.name().equals(event.outcome().data().get("reason"));
     }
 
     private static boolean isUrgent(String what) {

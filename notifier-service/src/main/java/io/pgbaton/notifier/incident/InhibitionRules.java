@@ -15,6 +15,9 @@ public final class InhibitionRules {
     /// The monitor resolves a finding one minute after it clears, so inhibition must outlast the source incident.
     private static final Duration FINDING_RESOLUTION_LAG = Duration.ofMinutes(2);
 
+    /// A server that has started needs this long to stream and to become synchronous again.
+    private static final Duration REATTACH_TIME = Duration.ofSeconds(30);
+
     /// Findings that only restate the loss of the primary or its effect on the other nodes.
     private static final Set<String> INHIBITED_BY_PRIMARY_LOST = Set.of(
             "no_primary",
@@ -29,6 +32,10 @@ public final class InhibitionRules {
     /// Findings that only restate that a node is down.
     private static final Set<String> INHIBITED_BY_NODE_DOWN =
             Set.of("node_silent", "standby_down", "standby_detached", "standby_lagging");
+
+    /// Findings about a lack of standbys, to which every node that is down contributes.
+    private static final Set<String> INHIBITED_BY_ANY_NODE_DOWN =
+            Set.of("no_electable_standby", "synchronous_degraded");
 
     private InhibitionRules() {}
 
@@ -48,12 +55,22 @@ public final class InhibitionRules {
                 && isActive(outage, target, now);
     }
 
+    /// Whether `source` is about a node that has returned, or that was shut down cleanly and still has time to return.
+    public static boolean isReboot(Incident source, Instant now) {
+        return source.is(IncidentKind.NODE_DOWN)
+                && (source.isResolved()
+                        || (IncidentRules.isCleanShutdown(source.latest())
+                                && now.isBefore(source.timeline().since().plus(IncidentRules.REBOOT_TIME))));
+    }
+
     private static boolean isActive(Incident source, Incident target, Instant now) {
         Instant resolvedAt = source.timeline().resolvedAt();
-        return !source.isResolved()
-                || (target.is(IncidentKind.FINDING)
-                        && resolvedAt != null
-                        && now.isBefore(resolvedAt.plus(FINDING_RESOLUTION_LAG)));
+        if (!source.isResolved() || resolvedAt == null) {
+            return !source.isResolved();
+        }
+        return target.is(IncidentKind.FINDING)
+                ? now.isBefore(resolvedAt.plus(FINDING_RESOLUTION_LAG))
+                : source.is(IncidentKind.NODE_DOWN) && now.isBefore(resolvedAt.plus(REATTACH_TIME));
     }
 
     private static boolean startedTogether(Incident source, Incident target) {
@@ -82,7 +99,9 @@ public final class InhibitionRules {
         return IncidentKind.named(source.key().what())
                 .map(kind -> switch (kind) {
                     case PRIMARY_LOST -> INHIBITED_BY_PRIMARY_LOST.contains(finding);
-                    case NODE_DOWN -> sameNode && INHIBITED_BY_NODE_DOWN.contains(finding);
+                    case NODE_DOWN ->
+                        (sameNode && INHIBITED_BY_NODE_DOWN.contains(finding))
+                                || INHIBITED_BY_ANY_NODE_DOWN.contains(finding);
                     case STANDBY_DETACHED -> sameNode && finding.equals("standby_detached");
                     case SERVER_DEGRADED ->
                         sameNode && (finding.equals("server_degraded") || finding.equals("slot_unused"));

@@ -134,13 +134,13 @@ public final class IncidentTracker {
 
     /// Returns the context of a delivery. If the database is unavailable, it errs toward notifying, because a
     /// duplicate is better than a missed message.
-    public IncidentContext contextOf(Delivery delivery) {
+    public IncidentContext contextOf(Delivery delivery, Instant now) {
         String id = delivery.notice().incident();
         ClusterId cluster = delivery.event().cluster();
         if (deliveryLog.isAvailable()) {
             try {
                 IncidentTable.IncidentsForReceiver known = table.forCluster(id, cluster, delivery.target());
-                return contextOf(id, known.incidents(), known.notified());
+                return contextOf(id, known.incidents(), known.notified(), now);
             } catch (DeliveryLogException e) {
                 deliveryLog.markUnavailable(e);
             }
@@ -151,13 +151,14 @@ public final class IncidentTracker {
                     cache.values().stream()
                             .filter(incident -> incident.key().cluster().equals(cluster))
                             .toList(),
-                    delivery.notice().transition().isAcknowledgedOrResolved() ? Set.of(id) : Set.of());
+                    delivery.notice().transition().isAcknowledgedOrResolved() ? Set.of(id) : Set.of(),
+                    now);
         }
     }
 
     /// A finding may be the only notification that a receiver gets about a problem, because of its severity or
-    /// event filter. So only incidents that the receiver was notified of can inhibit a finding.
-    private static IncidentContext contextOf(String id, List<Incident> incidents, Set<String> notified) {
+    /// event filter. So only reboots and incidents that the receiver was notified of can inhibit a finding.
+    private static IncidentContext contextOf(String id, List<Incident> incidents, Set<String> notified, Instant now) {
         Optional<Incident> subject =
                 incidents.stream().filter(incident -> incident.id().equals(id)).findFirst();
         boolean isFinding =
@@ -165,7 +166,8 @@ public final class IncidentTracker {
         return new IncidentContext(
                 subject,
                 incidents.stream()
-                        .filter(other -> !isFinding || notified.contains(other.id()))
+                        .filter(other ->
+                                !isFinding || notified.contains(other.id()) || InhibitionRules.isReboot(other, now))
                         .toList(),
                 notified.contains(id));
     }
@@ -210,7 +212,7 @@ public final class IncidentTracker {
     }
 
     /// Returns the context of every open incident for a receiver, or an empty list if the database is unavailable.
-    public List<IncidentContext> open(ReceiverId target) {
+    public List<IncidentContext> open(ReceiverId target, Instant now) {
         if (!deliveryLog.isAvailable()) {
             return List.of();
         }
@@ -222,7 +224,7 @@ public final class IncidentTracker {
                     .stream()
                     .flatMap(ofCluster -> ofCluster.stream()
                             .filter(incident -> !incident.isResolved())
-                            .map(incident -> contextOf(incident.id(), ofCluster, known.notified())))
+                            .map(incident -> contextOf(incident.id(), ofCluster, known.notified(), now)))
                     .toList();
         } catch (DeliveryLogException e) {
             deliveryLog.markUnavailable(e);

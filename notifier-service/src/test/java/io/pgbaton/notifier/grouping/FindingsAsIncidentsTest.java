@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
 @Tag("notifier")
 class FindingsAsIncidentsTest extends ClusterFixtureTestBase {
 
+    private static final List<String> REBOOT_FINDINGS =
+            List.of("node_silent", "no_electable_standby", "synchronous_degraded");
+
     private void openFinding(String finding, Severity severity, String thing) {
         cluster.emit(cluster.event(
                 EventKind.FINDING_OPENED,
@@ -97,5 +100,32 @@ class FindingsAsIncidentsTest extends ClusterFixtureTestBase {
         openFinding("no_primary", Severity.CRITICAL, "");
 
         assertThat(cluster.sentSummaries()).containsExactly("opens finding/no_primary/2");
+    }
+
+    @Test
+    void rebootInhibitsItsFindings() {
+        shutDownCleanly();
+        cluster.advance(Duration.ofMinutes(4));
+        cluster.emit(EventKind.SERVER_UP, 2);
+        cluster.advance(Duration.ofMinutes(1));
+        REBOOT_FINDINGS.forEach(finding -> resolveFinding(finding, ""));
+        cluster.advance(Duration.ofMinutes(10));
+
+        assertThat(cluster.sent).isEmpty();
+    }
+
+    @Test
+    void reportsFindingsOfANodeThatDoesNotReturn() {
+        shutDownCleanly();
+        cluster.advance(Duration.ofMinutes(10));
+
+        assertThat(cluster.sent).hasSameSizeAs(REBOOT_FINDINGS);
+    }
+
+    /// The receiver gets the findings, but not the incident of the node.
+    private void shutDownCleanly() {
+        cluster.subscribe("pagerduty", Severity.CRITICAL);
+        cluster.emit(cluster.event(EventKind.STANDBY_FAILURE, 2, "n2 is down", Map.of("reason", "NODE_STOPPING")));
+        REBOOT_FINDINGS.forEach(finding -> openFinding(finding, Severity.CRITICAL, ""));
     }
 }

@@ -10,6 +10,7 @@ import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentTransition;
+import io.pgbaton.notifier.incident.InhibitionRules;
 import io.pgbaton.notifier.incident.InitialIncidentState;
 import io.pgbaton.notifier.incident.Notice;
 import io.pgbaton.notifier.route.IncidentFacts.NotificationState;
@@ -125,6 +126,22 @@ class SuppressionPolicyTest {
 
         assertThat(evaluate(detached, Incident.Status.OPEN, NotificationState.MISSED, List.of(lost)))
                 .isEqualTo(new NotificationVerdict.Postpone(NOON.plusSeconds(30), "inhibited by orders/primary_lost"));
+    }
+
+    @Test
+    void rebootedServerHasTimeToBecomeSynchronousAgain() {
+        Notice down = notice(EventKind.STANDBY_FAILURE, IncidentTransition.OPENS);
+        Incident.Timeline timeline = new Incident.Timeline(
+                NOON, NOON, 1, InitialIncidentState.of(down.event(), Map.of()), new EventPosition(0, 1));
+        List<Incident> back =
+                List.of(new Incident("inc_2", down.key(), Incident.Status.RESOLVED, timeline, down.event()));
+        Incident degraded = incident(
+                notice(EventKind.SYNCHRONOUS_DEGRADED, IncidentTransition.OPENS), "inc_1", Incident.Status.OPEN);
+
+        assertThat(InhibitionRules.findInhibitor(degraded, back, NOON.plusSeconds(10)))
+                .isPresent();
+        assertThat(InhibitionRules.findInhibitor(degraded, back, NOON.plusSeconds(30)))
+                .isEmpty();
     }
 
     @Test
