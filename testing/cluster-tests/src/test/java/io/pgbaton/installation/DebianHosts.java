@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.hosts.Network;
+import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.Installation;
@@ -88,6 +89,10 @@ final class DebianHosts implements AutoCloseable {
         Process container = Objects.requireNonNull(booted.get(host));
         await().atMost(TIMEOUT).until(() -> !container.isAlive());
         powerOff(host);
+    }
+
+    NetworkHost networkOf(String host) {
+        return network.host(host);
     }
 
     ExternalCommand.Result attempt(String host, String script) {

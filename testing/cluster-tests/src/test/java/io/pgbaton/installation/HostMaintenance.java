@@ -4,6 +4,8 @@ import static io.pgbaton.installation.PackageInstallationTest.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /// Routine maintenance of the primary `db1` and the standby `db2`, while a client on `control` keeps writing. The
@@ -11,6 +13,11 @@ import java.util.List;
 record HostMaintenance(DebianHosts hosts) {
 
     private static final List<String> SERVERS = List.of("db1", "db2");
+    private static final int ROUNDS = Integer.getInteger("pgbaton.rounds", 1);
+
+    /// Long enough for the monitor to open its findings about the missing node.
+    private static final Duration SLOW_REBOOT = Duration.ofSeconds(150);
+
     private static final String STARTED = sql("SELECT pg_postmaster_start_time(), pg_is_in_recovery()");
     private static final String WRITER = """
             echo 'while sleep 0.2; do
@@ -23,13 +30,19 @@ record HostMaintenance(DebianHosts hosts) {
     void assertCausesNoOutage() throws IOException {
         startWriter();
         hosts.run("db1", "apt install needrestart");
-        for (int round = 0; round < Integer.getInteger("pgbaton.rounds", 1); round++) {
-            updateOpenSsl();
-            rebootInTurn();
+        try (Pager pager = new Pager(hosts)) {
+            for (int round = 0; round < ROUNDS; round++) {
+                updateOpenSsl();
+                rebootInTurn(round == 0 ? SLOW_REBOOT : Duration.ZERO);
+                assertThat(pager.pages()).isEmpty();
+            }
+        }
+        for (int round = 0; round < ROUNDS; round++) {
             restartDuringPause();
             rebootWithoutKafka();
         }
         detachAndAttach();
+        rebootWhileDetached();
         hosts.run("control", "systemctl stop writer");
         assertThat(hosts.run("db1", sql("TABLE writes")).lines())
                 .containsAll(hosts.run("control", "cat acknowledged").lines().toList());
@@ -58,13 +71,16 @@ record HostMaintenance(DebianHosts hosts) {
         assertThat(hosts.run("db1", STARTED)).isEqualTo(before);
     }
 
-    private void rebootInTurn() throws IOException {
+    private void rebootInTurn(Duration firstDowntime) throws IOException {
         String failures =
                 "pgbaton cluster event --cluster orders --all --csv >events; grep -c ,failover_started, events || true";
         String before = hosts.run("control", failures);
         for (String host : SERVERS) {
             hosts.shutDown(host);
-            awaitWrites();
+            Instant back = Instant.now().plus(host.equals("db1") ? firstDowntime : Duration.ZERO);
+            do {
+                awaitWrites();
+            } while (Instant.now().isBefore(back));
             hosts.boot(host);
             awaitHealthy();
         }
@@ -117,6 +133,17 @@ record HostMaintenance(DebianHosts hosts) {
         awaitHealthy();
         awaitWrites(30);
         assertThat(startTimes()).isEqualTo(before);
+    }
+
+    private void rebootWhileDetached() throws IOException {
+        hosts.run("control", "pgbaton cluster detach orders");
+        hosts.shutDown("db1");
+        hosts.boot("db1");
+        awaitWrites();
+        awaitStreaming();
+        hosts.eventually("control", "pgbaton cluster attach orders");
+        awaitHealthy();
+        assertThat(hosts.run("db1", STARTED)).endsWith("|f");
     }
 
     private List<String> startTimes() {
