@@ -137,6 +137,10 @@ record HostMaintenance(DebianHosts hosts) {
 
     private void rebootWhileDetached() throws IOException {
         hosts.run("control", "pgbaton cluster detach orders");
+        hosts.run("db1", "systemctl is-active 'postgresql-detached-*.service' | grep -x active");
+        hosts.run("db1", "systemctl stop 'postgresql-detached-*.scope'");
+        assertThat(hosts.run("db1", "/usr/lib/postgresql/*/bin/pg_controldata /var/lib/postgresql/*/main"))
+                .containsPattern("state: +shut down");
         hosts.shutDown("db1");
         hosts.boot("db1");
         awaitWrites();
