@@ -58,7 +58,7 @@ public final class LoadScenarios implements AutoCloseable {
     private final Fleet fleet;
     private final Settings settings;
     private final LoadFleet load;
-    /// The clusters whose primary may still be crashed. The flapping limit allows each only one failover.
+    /// The clusters whose primary may still be crashed. The flapping limit would delay a second failover.
     private final Deque<LoadCluster> intact = new ArrayDeque<>();
     private ServiceInstance service = ServiceInstance.first(ServiceKind.FAILOVER);
     private ReadinessProbe probe;
