@@ -56,6 +56,12 @@ final class SoakScript implements Scenario.Script {
     public void run(Testbed testbed) {
         SoakSchedule schedule = new SoakSchedule(options.seed());
         awaitWhole();
+        List<String> versions = failover.view(testbed.name()).members().stream()
+                .map(member -> member.profile().software().agent())
+                .distinct()
+                .toList();
+        log("agent versions: " + String.join(", ", versions));
+        testbed.check(options.oldAgent().isEmpty() || versions.size() > 1, "--old-agent has the current version");
         while (faults < options.faults()) {
             failover.rearm(database.cluster());
             run(schedule.next(), testbed);
