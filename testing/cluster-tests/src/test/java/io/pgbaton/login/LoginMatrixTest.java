@@ -55,6 +55,8 @@ class LoginMatrixTest {
             "'register-primary','node':1",
             "'reregister-primary','node':1",
             "'remove-cluster'",
+            "'detach-cluster'",
+            "'attach-cluster'",
             "'register-node','node':2",
             "'unregister-node','node':2,'force':false",
             "'serve-node','node':2,'action':'START'",
