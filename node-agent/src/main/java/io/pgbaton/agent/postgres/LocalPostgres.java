@@ -76,7 +76,7 @@ public final class LocalPostgres implements Postgres {
                 directory.ensureStandbySignal();
             }
             new TimelinePlaceholders(directory).removeUnused();
-            new StaleLockFiles(directory.path()).clearReusedPid();
+            new StaleLockFiles(directory).clearReusedPid();
         } catch (IOException e) {
             return Outcome.failed("cannot write to the data directory: " + FileErrors.describe(e));
         }
