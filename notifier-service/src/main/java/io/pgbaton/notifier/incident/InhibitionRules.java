@@ -56,11 +56,13 @@ public final class InhibitionRules {
     }
 
     /// Whether `source` is about a node that has returned, or that was shut down cleanly and still has time to return.
+    /// The time counts from the first stop, so that a flapping node cannot inhibit its findings indefinitely.
     public static boolean isReboot(Incident source, Instant now) {
+        Instant due = source.timeline().since().plus(IncidentRules.REBOOT_TIME);
         return source.is(IncidentKind.NODE_DOWN)
                 && (source.isResolved()
-                        || (IncidentRules.isCleanShutdown(source.latest())
-                                && now.isBefore(source.timeline().since().plus(IncidentRules.REBOOT_TIME))));
+                        ? now.isBefore(due.plus(FINDING_RESOLUTION_LAG))
+                        : IncidentRules.isCleanShutdown(source.latest()) && now.isBefore(due));
     }
 
     private static boolean isActive(Incident source, Incident target, Instant now) {

@@ -122,6 +122,18 @@ class FindingsAsIncidentsTest extends ClusterFixtureTestBase {
         assertThat(cluster.sent).hasSameSizeAs(REBOOT_FINDINGS);
     }
 
+    @Test
+    void reportsFindingsOfAFlappingNode() {
+        shutDownCleanly();
+        for (int flap = 0; flap < 20; flap++) {
+            cluster.emit(EventKind.SERVER_UP, 2);
+            cluster.advance(Duration.ofSeconds(40));
+            cluster.emit(EventKind.STANDBY_FAILURE, 2);
+        }
+
+        assertThat(cluster.sent).hasSameSizeAs(REBOOT_FINDINGS);
+    }
+
     /// The receiver gets the findings, but not the incident of the node.
     private void shutDownCleanly() {
         cluster.subscribe("pagerduty", Severity.CRITICAL);
