@@ -18,6 +18,9 @@ record HostMaintenance(DebianHosts hosts) {
     /// Long enough for the monitor to open its findings about the missing node.
     private static final Duration SLOW_REBOOT = Duration.ofSeconds(150);
 
+    /// Longer than a node that has returned inhibits its findings.
+    private static final Duration LATEST_PAGE = Duration.ofSeconds(150);
+
     private static final String STARTED = sql("SELECT pg_postmaster_start_time(), pg_is_in_recovery()");
     private static final String WRITER = """
             echo 'while sleep 0.2; do
@@ -34,8 +37,9 @@ record HostMaintenance(DebianHosts hosts) {
             for (int round = 0; round < ROUNDS; round++) {
                 updateOpenSsl();
                 rebootInTurn(round == 0 ? SLOW_REBOOT : Duration.ZERO);
-                assertThat(pager.pages()).isEmpty();
             }
+            writeFor(LATEST_PAGE);
+            assertThat(pager.pages()).isEmpty();
         }
         for (int round = 0; round < ROUNDS; round++) {
             restartDuringPause();
@@ -77,10 +81,7 @@ record HostMaintenance(DebianHosts hosts) {
         String before = hosts.run("control", failures);
         for (String host : SERVERS) {
             hosts.shutDown(host);
-            Instant back = Instant.now().plus(host.equals("db1") ? firstDowntime : Duration.ZERO);
-            do {
-                awaitWrites();
-            } while (Instant.now().isBefore(back));
+            writeFor(host.equals("db1") ? firstDowntime : Duration.ZERO);
             hosts.boot(host);
             awaitHealthy();
         }
@@ -152,6 +153,13 @@ record HostMaintenance(DebianHosts hosts) {
 
     private List<String> startTimes() {
         return SERVERS.stream().map(host -> hosts.run(host, STARTED)).toList();
+    }
+
+    private void writeFor(Duration time) {
+        Instant end = Instant.now().plus(time);
+        do {
+            awaitWrites();
+        } while (Instant.now().isBefore(end));
     }
 
     private void awaitWrites() {
