@@ -335,6 +335,8 @@ public enum Drill {
     DIVERGED_BUT_NOT_REPLAYED((cluster, _) -> new BusyDrills(cluster).divergedButNotReplayed()),
     SYNCHRONOUS_SET_CLEARED((cluster, _) -> new BusyDrills(cluster).synchronousSetCleared()),
     UNRECORDED_TIMELINE_INHERITED((cluster, _) -> new BusyDrills(cluster).unrecordedTimelineInherited()),
+    PROMOTED_TWICE((cluster, _) -> new TimelineDrills(cluster).promotedTwice()),
+    PROMOTION_REPORTED_LATE((cluster, _) -> new TimelineDrills(cluster).promotionReportedLate()),
     NON_VOTER_REQUESTED((cluster, _) -> new RequestDrills(cluster).nonVoterRequested()),
     NON_VOTER_REQUESTED_WHILE_CUT_OFF((cluster, _) -> new RequestDrills(cluster).nonVoterRequestedWhileCutOff()),
     REQUESTED_NODE_LOST((cluster, _) -> new RequestDrills(cluster).requestedNodeLost()),

@@ -62,8 +62,7 @@ final class KafkaStallDrills {
                 .orElseThrow();
         standby.disk().earlierRelease = true;
         standby.agent().program().kill();
-        cluster.run(Duration.ofSeconds(4));
-        cluster.run(Duration.ofSeconds(4));
+        cluster.run(Duration.ofSeconds(8));
         long stall = chance.millis(8_000, 12_000);
         long version = cluster.view().version();
         correlated.stallKafka(stall);

@@ -143,6 +143,10 @@ public enum Mutation {
     UNAPPLIED_WAL_CLONED,
     /// R4: the timeline of a promotion that the view did not record is never compared with the primary's.
     CRASHED_PROMOTION_CLONED,
+    /// R4: an ancestor of a shared timeline conflicts if the view lacks it.
+    UNRECORDED_ANCESTOR_CLONED,
+    /// R4: a timeline that is first reported during an election is recorded under the reaffirmed term.
+    LATE_TIMELINE_IGNORED,
     /// S3: a manual change of `synchronous_standby_names` stays in effect.
     MANUAL_SET_KEPT,
     /// R3: no WAL is retained for absent nodes.

@@ -91,6 +91,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.MANUAL_SET_KEPT), Optional.of(Drill.SYNCHRONOUS_SET_CLEARED), 10),
             new MutationCase(
                     Set.of(Mutation.CRASHED_PROMOTION_CLONED), Optional.of(Drill.UNRECORDED_TIMELINE_INHERITED), 10),
+            new MutationCase(Set.of(Mutation.UNRECORDED_ANCESTOR_CLONED), Optional.of(Drill.PROMOTED_TWICE), 20),
+            new MutationCase(Set.of(Mutation.LATE_TIMELINE_IGNORED), Optional.of(Drill.PROMOTION_REPORTED_LATE), 10),
             new MutationCase(Set.of(Mutation.NO_RETENTION), Optional.of(Drill.REWIND_UNDER_LOAD), 10),
             new MutationCase(Set.of(Mutation.STUCK_START_IGNORED), Optional.of(Drill.REWIND_WITHOUT_WAL), 10),
             new MutationCase(Set.of(Mutation.WAL_FILES_NOT_READ), Optional.empty(), 150),

@@ -207,6 +207,17 @@ public final class Mutations {
                 && inbound instanceof Inbound.ReportIn(int partition, FreezeAnswer answer)) {
             return new Inbound.ReportIn(partition, answer.withPrimaryPosition(null));
         }
+        if (has(Mutation.LATE_TIMELINE_IGNORED)
+                && inbound instanceof Inbound.ReportIn(int partition, Heartbeat heartbeat)
+                && view.phase() instanceof Phase.Freezing
+                && heartbeat.servesAs(Role.PRIMARY)) {
+            Heartbeat.Server server = heartbeat.server();
+            return new Inbound.ReportIn(
+                    partition,
+                    withServer(
+                            heartbeat,
+                            new Heartbeat.Server(server.state(), Role.PRIMARY, server.systemId(), null, null)));
+        }
         if (has(Mutation.FIRST_PROMISE_DECIDES)
                 && inbound instanceof Inbound.ReportIn(int partition, Heartbeat heartbeat)
                 && view.phase() instanceof Phase.Freezing freezing
@@ -391,12 +402,12 @@ public final class Mutations {
 
     private static Heartbeat asStarting(Heartbeat heartbeat) {
         Heartbeat.Server server = heartbeat.server();
-        return new Heartbeat(
-                heartbeat.cluster(),
-                heartbeat.node(),
-                heartbeat.beat(),
-                heartbeat.standing(),
-                new Heartbeat.Server(ServerState.STARTING, null, server.systemId(), server.wal(), null));
+        return withServer(
+                heartbeat, new Heartbeat.Server(ServerState.STARTING, null, server.systemId(), server.wal(), null));
+    }
+
+    private static Heartbeat withServer(Heartbeat heartbeat, Heartbeat.Server server) {
+        return new Heartbeat(heartbeat.cluster(), heartbeat.node(), heartbeat.beat(), heartbeat.standing(), server);
     }
 
     public Move nextMove(MoveSituation situation) {

@@ -67,6 +67,14 @@ final class SimulatedLineage {
         TimelineHistory theirs = history(upstream);
         TimelineHistory ours = history(env.host().server().files());
         Lineage.Comparison kinship = known.compare(agent.log().view().reign().opened(), ours, theirs, trusting);
+        if (env.world().mutations().has(Mutation.UNRECORDED_ANCESTOR_CLONED)) {
+            kinship = known.opened().stream()
+                    .filter(local -> ours.ends().containsKey(local.timeline()) && theirs.has(local.timeline()))
+                    .filter(local -> !agent.log().view().reign().opened().contains(local))
+                    .<Lineage.Comparison>map(Lineage.Comparison.Different::new)
+                    .findFirst()
+                    .orElse(kinship);
+        }
         if (kinship instanceof Lineage.Comparison.Undetermined untold) {
             boolean skipped = env.world().mutations().has(Mutation.CRASHED_PROMOTION_CLONED)
                     && untold.unexplained()
