@@ -5,6 +5,7 @@ import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,7 +27,7 @@ record AgentConfFile(Path file) {
             Files.createFile(
                     temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
             copyGroup(temporary, dataDirectory);
-            Files.writeString(temporary, text);
+            Files.writeString(temporary, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             check.accept(temporary);
             AtomicFiles.move(temporary, file);
         } catch (IOException e) {
