@@ -105,6 +105,8 @@ public final class HostFleet implements AutoCloseable {
                 spec.failoverLines(),
                 spec.postgresLines());
         fleet = asOperator(() -> FleetLauncher.run(folder, plan, options, console));
+        // A disk fault must not lose the files of the setup, which the kernel may hold back for minutes.
+        disks.values().forEach(Disk::sync);
         if (layout == FleetLayout.LOOPBACK) {
             createHistory();
         }

@@ -61,6 +61,10 @@ public final class Disk implements AutoCloseable {
         shell("fsfreeze -f '" + mountPoint + "'; sleep " + duration.toSeconds() + "; fsfreeze -u '" + mountPoint + "'");
     }
 
+    public void sync() {
+        shell("sync -f '" + mountPoint + "'");
+    }
+
     public void empty() {
         shell("rm -f '" + filler() + "'");
     }
