@@ -27,6 +27,7 @@ public final class LocalSessions {
     private final Conninfo conninfo;
     private final ServerProcesses processes;
     private final Sessions sessions;
+    private final LoginBackoff backoff = new LoginBackoff();
     private volatile @Nullable ServerRoute lastWorking;
 
     public LocalSessions(Conninfo conninfo, ServerProcesses processes, Sessions sessions) {
@@ -35,9 +36,24 @@ public final class LocalSessions {
         this.sessions = sessions;
     }
 
+    /// Fails without an attempt while the [LoginBackoff] pauses.
+    public Connection connect(Duration timeout) throws SQLException {
+        long postmaster =
+                processes.postmaster().map(DataDirectory.Postmaster::pid).orElse(0L);
+        backoff.check(postmaster, System.nanoTime());
+        try {
+            Connection connection = tryRoutes(timeout);
+            backoff.succeeded();
+            return connection;
+        } catch (SQLException e) {
+            backoff.failed(postmaster, e, System.nanoTime());
+            throw e;
+        }
+    }
+
     /// Tries the last working route first, then the others. If all fail, the exception lists each reason, except
     /// that a timeout of the server itself is thrown immediately.
-    public Connection connect(Duration timeout) throws SQLException {
+    private Connection tryRoutes(Duration timeout) throws SQLException {
         List<Failure> failures = new ArrayList<>();
         for (ServerRoute route : routes()) {
             try {
