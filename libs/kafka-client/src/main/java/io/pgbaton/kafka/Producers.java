@@ -27,6 +27,8 @@ import org.apache.kafka.common.utils.Time;
 /// fails if an upgrade of kafka-clients breaks this.
 public final class Producers {
 
+    private static final Time TIME = new SteadyTime();
+
     private Producers() {}
 
     /// Like `new KafkaProducer<>(settings)`. Sending to a missing topic times out after `max.block.ms`.
@@ -57,7 +59,7 @@ public final class Producers {
             constructor.setAccessible(true);
             // the constructor builds each null argument from the configuration
             return (KafkaProducer<byte[], byte[]>)
-                    constructor.newInstance(config, null, null, metadata, null, null, new ApiVersions(), Time.SYSTEM);
+                    constructor.newInstance(config, null, null, metadata, null, null, new ApiVersions(), TIME);
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;
@@ -114,7 +116,7 @@ public final class Producers {
                     config.getLong(ProducerConfig.METADATA_MAX_IDLE_CONFIG),
                     new LogContext(),
                     new ClusterResourceListeners(),
-                    Time.SYSTEM);
+                    TIME);
         }
 
         @Override
