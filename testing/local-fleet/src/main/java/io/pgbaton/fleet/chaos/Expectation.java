@@ -18,6 +18,8 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
     /// How many times the primary role may move to another node.
     public enum Handovers {
         NONE(0, 0),
+        /// A switchover stopped the primary, and then returned the role to it.
+        ROLLED_BACK(0, 0),
         ONE(1, 1),
         AT_MOST_ONE(0, 1),
         TWO(2, 2),
@@ -64,7 +66,7 @@ public record Expectation(Handovers handovers, Loss loss, Duration gap, Duration
     }
 
     Expectation withoutHandover() {
-        return new Expectation(Handovers.NONE, loss, gap, back);
+        return handovers == Handovers.NONE ? this : new Expectation(Handovers.ROLLED_BACK, loss, gap, back);
     }
 
     /// Returns the failed checks. They do not depend on the machine's load.
