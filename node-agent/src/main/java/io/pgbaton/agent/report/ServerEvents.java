@@ -8,6 +8,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -38,6 +39,9 @@ public final class ServerEvents {
     private ReportedState reported;
     private long quietSince = -1;
     private boolean killedByGuard;
+    /// Whether the server was reported as up, but has neither streamed nor failed since.
+    private boolean joining;
+    private boolean rebuilt;
     private volatile NodeDescribed.@Nullable Condition condition;
 
     /// The collaborators.
@@ -95,10 +99,18 @@ public final class ServerEvents {
     private void publishState(Observation observation, Optional<ServerProblem> found) {
         ServerState state = observation.state();
         boolean wasUp = reported.state() == ServerState.RUNNING;
-        if (state == ServerState.RUNNING && !wasUp) {
-            events.emit(
-                    EventKind.SERVER_UP, Events.Content.succeeded("PostgreSQL is running as " + observation.role()));
+        rebuilt |= state == ServerState.REBUILDING;
+        if (state == ServerState.RUNNING) {
+            // A rejoin starts the server both before and after a rewind.
+            if (!wasUp && !(joining && rebuilt)) {
+                events.emit(
+                        EventKind.SERVER_UP,
+                        Events.Content.succeeded("PostgreSQL is running as " + observation.role()));
+            }
+            joining = (joining || !wasUp) && observation.runsAs(Role.STANDBY) && !observation.streams();
+            rebuilt = false;
         } else if (wasUp && (state == ServerState.CRASHED || state == ServerState.HUNG)) {
+            joining = false;
             publishDown(state, found);
         }
         killedByGuard = false;

@@ -120,6 +120,20 @@ class ServerEventsTest {
     }
 
     @Test
+    void reportsServerUpOnceDuringARejoin() {
+        Observation standby = new Observation(ServerState.RUNNING, Role.STANDBY, null, null, null);
+        Observation rebuilding = new Observation(ServerState.REBUILDING, null, null, null, null);
+        ServerEvents serverEvents = agent();
+        assertThat(observe(serverEvents, standby)).containsExactly("server_up PostgreSQL is running as STANDBY");
+        observe(serverEvents, rebuilding);
+        assertThat(observe(serverEvents, standby)).isEmpty();
+
+        observe(serverEvents, crashed());
+        observe(serverEvents, rebuilding);
+        assertThat(observe(serverEvents, standby)).containsExactly("server_up PostgreSQL is running as STANDBY");
+    }
+
+    @Test
     void reportsFlappingProblemOnceUntilItStaysResolved() {
         ServerEvents serverEvents = agent();
         observe(serverEvents, primary());
