@@ -23,7 +23,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,11 +64,14 @@ public final class Promotion {
     /// restarted in between (rule L6).
     public MoveResult promote(Decision.Promote command) {
         try {
+            if (isPrimaryWithoutSql()) {
+                return new Attempt(command, null).run();
+            }
             PreopenedSession.Open found = session.acquire();
             FreezeAnswer.Position end = found.walEnd().read(server, found.query(), cluster.heartbeats()::publish);
             try (PromotionSession promoting =
                     new PromotionSession(server, session, settingsRaise.ensurePromotable(found))) {
-                return new Attempt(command, promoting, end).run();
+                return new Attempt(command, new Connected(promoting, end)).run();
             }
         } catch (SQLException | IOException e) {
             session.discard();
@@ -76,27 +81,43 @@ public final class Promotion {
         }
     }
 
-    /// One pass through the steps of [PromotionStep]. `end` is the end of the local WAL.
+    /// A reaffirmation changes nothing in the server, so it must succeed even if the agent cannot log in (rule F10).
+    private boolean isPrimaryWithoutSql() {
+        Observation observed = server.observer().last();
+        return observed.runsAs(Role.PRIMARY)
+                && observed.status() == null
+                && cluster.leases().lease().isValid(cluster.leases().now());
+    }
+
+    /// `end` is the end of the local WAL.
+    private record Connected(PromotionSession session, FreezeAnswer.Position end) {}
+
+    /// One pass through the steps of [PromotionStep]. Without a connection, the server is already writable.
     private final class Attempt {
 
         private final Decision.Promote command;
-        private final PromotionSession promotionSession;
-        private final FreezeAnswer.Position end;
+        private final @Nullable Connected connected;
         private final StringBuilder details = new StringBuilder();
         private final Map<String, String> data = new HashMap<>();
         private long claimDeadline = nextClaimDeadline();
-        private Lsn walEnd;
+        private long fetchedBytes;
         private boolean prepared;
         private long calledAtNanos;
         private PromotionStep.Progress progress;
 
-        Attempt(Decision.Promote command, PromotionSession promotionSession, FreezeAnswer.Position end) {
+        Attempt(Decision.Promote command, @Nullable Connected connected) {
             this.command = command;
-            this.promotionSession = promotionSession;
-            this.end = end;
-            this.walEnd = end.furthest();
+            this.connected = connected;
             this.progress = PromotionStep.Progress.NONE.withObservation(
-                    promotionSession.initialStatus().role() == Role.PRIMARY, false);
+                    connected == null || connected.session().initialStatus().role() == Role.PRIMARY, false);
+        }
+
+        private Connected standby() {
+            return Objects.requireNonNull(connected, "a standby is promoted through a connection");
+        }
+
+        private Lsn walEnd() {
+            return new Lsn(standby().end().furthest().bytes() + fetchedBytes);
         }
 
         MoveResult run() throws SQLException, IOException {
@@ -161,7 +182,7 @@ public final class Promotion {
                 case PromotionStep.Call _ -> {
                     calledAtNanos = System.nanoTime();
                     progress = progress.withCall();
-                    promotionSession.promote(walEnd);
+                    standby().session().promote(walEnd());
                 }
                 case PromotionStep.Refuse _, PromotionStep.Yield _, PromotionStep.Fail _ -> {}
                 case PromotionStep.Abandon _, PromotionStep.Done _ -> {}
@@ -169,12 +190,13 @@ public final class Promotion {
         }
 
         private void fetch(Decision.Tail tail) {
-            WalTailFetch.Result fetched = WalTailFetch.run(server, cluster, command.term(), tail, end);
+            WalTailFetch.Result fetched = WalTailFetch.run(
+                    server, cluster, command.term(), tail, standby().end());
             details.append("; ").append(fetched.message());
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());
             claimDeadline = nextClaimDeadline();
-            walEnd = new Lsn(end.furthest().bytes() + fetched.bytes());
+            fetchedBytes = fetched.bytes();
             if (!fetched.complete()) {
                 repeatPromise(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 0)));
             } else if (fetched.bytes() > 0) {
@@ -185,7 +207,8 @@ public final class Promotion {
         /// Repeats the promise with the new end of the WAL. The election is over, so this decides nothing. The
         /// failover service reads it before the first heartbeat as primary and reports the loss from it.
         private void repeatPromise(List<FreezeAnswer.Took> steps) {
-            FreezeAnswer.Position extended = new FreezeAnswer.Position(end.timeline(), walEnd, end.replayed());
+            FreezeAnswer.Position end = standby().end();
+            FreezeAnswer.Position extended = new FreezeAnswer.Position(end.timeline(), walEnd(), end.replayed());
             cluster.reports()
                     .report(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), extended)
                             .after(steps));
@@ -195,7 +218,12 @@ public final class Promotion {
         private void prepareOnce(ClusterView view) throws SQLException, IOException {
             if (!prepared && !progress.writable()) {
                 prepared = true;
-                details.append(preparation.prepare(command, view, promotionSession.open(), end.furthest(), walEnd));
+                details.append(preparation.prepare(
+                        command,
+                        view,
+                        standby().session().open(),
+                        standby().end().furthest(),
+                        walEnd()));
             }
         }
 
@@ -218,7 +246,8 @@ public final class Promotion {
             boolean alreadyPrimary = progress.writable();
             if (!alreadyPrimary) {
                 lineage.recordAttempt(
-                        command.term(), promotionSession.initialStatus().wal().timeline());
+                        command.term(),
+                        standby().session().initialStatus().wal().timeline());
             }
             // Commits may still wait for the standbys of the older view (rule F10).
             cluster.durable()
@@ -235,7 +264,8 @@ public final class Promotion {
             Pause.millis(progress.called() ? 10 : 2);
             if (progress.called()) {
                 progress = progress.withObservation(
-                        promotionSession.poll().role() == Role.PRIMARY, promotionSession.isStalled());
+                        standby().session().poll().role() == Role.PRIMARY,
+                        standby().session().isStalled());
             } else {
                 progress = progress.withObservation(
                         progress.writable(), cluster.leases().now() > claimDeadline);
@@ -243,7 +273,9 @@ public final class Promotion {
         }
 
         private MoveResult done() throws IOException {
-            promotionSession.close();
+            if (connected != null) {
+                connected.session().close();
+            }
             preparation.complete();
             Observation observation = server.observer().observe();
             cluster.heartbeats().publish();
@@ -258,7 +290,7 @@ public final class Promotion {
                     data.put("lsn", String.valueOf(status.wal().written()));
                     details.insert(0, " on timeline " + status.wal().timeline());
                 }
-                details.append(promotionSession.terminatedSummary());
+                details.append(standby().session().terminatedSummary());
                 data.put("millis", Long.toString((System.nanoTime() - calledAtNanos) / 1_000_000));
             } else {
                 // The same primary continues in a new term, without a restart or an outage (rule F10).

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.failover;
 
+import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.ProcessActivity;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.WorkMeter;
@@ -109,6 +110,7 @@ final class PromotionSession implements AutoCloseable {
                 return session.acquire();
             } catch (SQLException e) {
                 last = e;
+                Pause.millis(10);
             }
         }
         throw last;

@@ -2,10 +2,15 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import static io.pgbaton.fleet.chaos.scenario.MistakeScenarios.mistake;
 
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.Scenario;
+import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.run.FaultTarget;
+import io.pgbaton.fleet.run.Host;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Mistakes that lock agents out of their servers. Each agent is restarted during the lockout, because an open
 /// session would hide it. The fleet's tools use the same role, so the checks run after access is restored.
@@ -63,9 +68,25 @@ final class LoginMistakes {
 
     private static void restartAgentsWhileLocked(OperatorTools operator, String lock, String unlock) {
         operator.logins().createRescueRole();
+        operator.testbed().awaitKeeper();
         operator.psql(operator.primary(), lock);
         operator.killEveryAgentOnce();
+        forceReaffirmation(operator.testbed());
         operator.logins().rescue(unlock);
+    }
+
+    /// Freezes the primary's agent until an election opens. The agent must then take the new term without a login.
+    private static void forceReaffirmation(Testbed testbed) {
+        Host host = testbed.host(testbed.primary());
+        Supplier<Phase> phase = () -> testbed.failover().view(testbed.name()).phase();
+        testbed.awaitKafkaLeases();
+        host.hang(FaultTarget.AGENT);
+        try {
+            testbed.poll("an election", () -> phase.get() instanceof Phase.Freezing);
+        } finally {
+            host.resume();
+        }
+        testbed.poll("the primary to be reaffirmed", () -> phase.get() instanceof Phase.Steady);
     }
 
     private static String password(OperatorTools operator) {
