@@ -36,7 +36,11 @@ public final class WallClock {
 
     /// Returns the clock of `host`, whose files are in `directory`.
     public static WallClock of(NetworkHost host, Path directory) {
-        return new WallClock(directory.resolve(host.name() + ".clock"), directory.resolve("wall-clock.so"));
+        return named(host.name(), directory);
+    }
+
+    public static WallClock named(String name, Path directory) {
+        return new WallClock(directory.resolve(name + ".clock"), directory.resolve("wall-clock.so"));
     }
 
     /// Returns the reason why this machine does not support such clocks, or empty if it does.
