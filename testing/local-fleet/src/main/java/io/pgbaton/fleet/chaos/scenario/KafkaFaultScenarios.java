@@ -8,6 +8,7 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -132,13 +133,22 @@ final class KafkaFaultScenarios {
                 number, name, title, Expectation.failover(Expectation.Loss.NONE, Duration.ofSeconds(30)), testbed -> {
                     FleetComponent leader =
                             testbed.component(Fleet.brokerName(testbed.kafka().leadingBroker()));
+                    // PostgreSQL does not start with this mode. Otherwise it would resume before the failover (rule
+                    // T1).
+                    FileEditor editor = new FileEditor(testbed.fleet());
+                    Path data = testbed.fleet().folder().dataDirectory(testbed.primary());
+                    editor.chmod(data, "rwxr-xr-x");
                     testbed.host(testbed.primary()).kill(FaultTarget.POSTMASTER);
                     if (freeze) {
                         leader.hang();
                     } else {
                         leader.kill();
                     }
-                    testbed.awaitSuccessorOf(testbed.primary());
+                    try {
+                        testbed.awaitSuccessorOf(testbed.primary());
+                    } finally {
+                        editor.chmod(data, "rwx------");
+                    }
                 });
     }
 
