@@ -6,8 +6,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
 
 /// A clock for producers that ignores steps of the wall clock. Kafka measures backoffs and timeouts in wall-clock time,
-/// so
-/// after a step back, a producer can stall for the length of the step. Brokers assign the timestamps of records.
+/// so after a step back, a producer can stall for the length of the step. Brokers assign the timestamps of records.
 final class SteadyTime implements Time {
 
     private final long startMillis = System.currentTimeMillis();

@@ -6,8 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Limits the attempts to log in to a server that keeps rejecting the agent. Each costs a TLS handshake and a password
-/// hash
-/// at the agent's raised priority, which can starve the server and the lease.
+/// hash at the agent's raised priority, which can starve the server and the lease.
 final class LoginBackoff {
 
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();

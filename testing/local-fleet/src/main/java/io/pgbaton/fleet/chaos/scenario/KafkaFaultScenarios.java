@@ -133,8 +133,7 @@ final class KafkaFaultScenarios {
                 number, name, title, Expectation.failover(Expectation.Loss.NONE, Duration.ofSeconds(30)), testbed -> {
                     FleetComponent leader =
                             testbed.component(Fleet.brokerName(testbed.kafka().leadingBroker()));
-                    // PostgreSQL does not start with this mode. Otherwise it would resume before the failover (rule
-                    // T1).
+                    // This mode prevents a start. The primary would otherwise resume before the failover (rule T1).
                     FileEditor editor = new FileEditor(testbed.fleet());
                     Path data = testbed.fleet().folder().dataDirectory(testbed.primary());
                     editor.chmod(data, "rwxr-xr-x");
