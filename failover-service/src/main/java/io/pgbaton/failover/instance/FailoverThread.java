@@ -20,6 +20,7 @@ import io.pgbaton.failover.run.ExplanationStore;
 import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RequestLedger;
+import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaAvailability;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,6 +94,9 @@ public final class FailoverThread implements AutoCloseable {
                 runOnce(backoff);
             } catch (InterruptedException | InterruptException _) {
                 Thread.currentThread().interrupt();
+            } catch (WakeupException _) {
+                caughtUp = false;
+                LOG.warn("The clock was set back; reloading state from Kafka");
             } catch (KafkaException | ExecutionException | IllegalStateException e) {
                 caughtUp = false;
                 try {
@@ -127,7 +132,8 @@ public final class FailoverThread implements AutoCloseable {
     }
 
     private KafkaRecordSource.Parameters prepare() throws InterruptedException, ExecutionException {
-        try (Admin admin = Admin.create(settings.admin())) {
+        try (Admin admin = Admin.create(settings.admin());
+                var _ = ClockWatch.of(admin)) {
             TopicSetup setup = new TopicSetup(admin, settings);
             // running agents have cached the partition count, so a new log gets the previous one
             int partitions = setup.count(topics.partitions().orElse(settings.partitions()));

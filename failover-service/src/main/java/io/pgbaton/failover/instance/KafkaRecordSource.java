@@ -38,6 +38,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidSessionTimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -105,7 +106,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
                 }
             });
             owned.advance(group.assigned(), new MonotonicTime(System.nanoTime()));
-        } catch (InterruptException | InvalidSessionTimeoutException e) {
+        } catch (InterruptException | WakeupException | InvalidSessionTimeoutException e) {
             throw e;
         } catch (OffsetOutOfRangeException e) {
             handleLostRecords(e.offsetOutOfRangePartitions().keySet());

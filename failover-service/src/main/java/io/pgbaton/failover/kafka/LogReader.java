@@ -4,6 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.signing.RecordSummary;
 import io.pgbaton.failover.run.RequestLedger;
+import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.StartOffsets;
 import io.pgbaton.kafka.VerifyingInterceptor;
 import java.time.Duration;
@@ -50,6 +51,7 @@ public final class LogReader implements AutoCloseable {
     private static final List<Topic> OPTIONAL_TOPICS = List.of(Topic.REQUESTS, Topic.EVENTS);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
+    private final ClockWatch clock;
     private final TakeoverReads takeovers;
     private final FetchedRecords fetched = new FetchedRecords();
     private final FetchedRecords fetchedEvents = new FetchedRecords();
@@ -77,6 +79,7 @@ public final class LogReader implements AutoCloseable {
         }
         this.partitions = partitions;
         this.topics = topics;
+        this.clock = ClockWatch.of(consumer);
     }
 
     public OffsetLookup offsets() {
@@ -282,6 +285,7 @@ public final class LogReader implements AutoCloseable {
 
     @Override
     public void close() {
+        clock.close();
         offsets.close();
         consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
     }

@@ -3,6 +3,7 @@ package io.pgbaton.failover.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaErrors;
 import java.time.Duration;
 import java.util.Collection;
@@ -153,8 +154,9 @@ public final class TopicWatch implements AutoCloseable {
 
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            try (Admin admin = Admin.create(settings.admin())) {
-                while (!Thread.currentThread().isInterrupted()) {
+            try (Admin admin = Admin.create(settings.admin());
+                    ClockWatch clock = ClockWatch.of(admin)) {
+                while (!Thread.currentThread().isInterrupted() && !clock.wasSetBack()) {
                     Thread.sleep(CHECK_INTERVAL);
                     check(admin);
                 }

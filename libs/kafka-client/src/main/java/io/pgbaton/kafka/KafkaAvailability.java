@@ -65,7 +65,8 @@ public final class KafkaAvailability implements AutoCloseable {
 
     /// Each call uses a new client, because Kafka may return with other brokers.
     private void checkUntilFailure() throws InterruptedException {
-        try (Admin admin = Admin.create(ClientSettings.admin(bus, "pgbaton-probe"))) {
+        try (Admin admin = Admin.create(ClientSettings.admin(bus, "pgbaton-probe"));
+                var _ = ClockWatch.of(admin)) {
             while (!Thread.currentThread().isInterrupted()) {
                 check(admin);
                 failingSince = OptionalLong.empty();

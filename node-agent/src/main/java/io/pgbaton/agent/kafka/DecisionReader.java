@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.credentials.signing.ClusterFilter;
+import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.StartOffsets;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +77,9 @@ public final class DecisionReader implements Runnable {
     /// Where the next consumer resumes delivery, after reading the earlier records only to verify them.
     private long resumeAt;
 
+    /// The offset after the last record that the listener has received.
+    private long delivered;
+
     /// The last record with this cluster's view, while the decision log is expected to retain it.
     private @Nullable ViewRecord lastView;
 
@@ -115,10 +120,14 @@ public final class DecisionReader implements Runnable {
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
             ClusterFilter filter = new ClusterFilter(key);
-            try (KafkaConsumer<byte[], byte[]> consumer = open(filter)) {
+            try (KafkaConsumer<byte[], byte[]> consumer = open(filter);
+                    var _ = ClockWatch.of(consumer)) {
                 follow(consumer, filter);
             } catch (InterruptException e) {
                 Thread.currentThread().interrupt();
+            } catch (WakeupException _) {
+                LOG.info("The clock was set back; reconnecting to Kafka");
+                resumeAt = delivered;
             } catch (OffsetOutOfRangeException e) {
                 restarts.incrementAndGet();
                 onLogLost("offset " + e.offsetOutOfRangePartitions().values() + " no longer exists");
@@ -156,7 +165,7 @@ public final class DecisionReader implements Runnable {
     }
 
     private void follow(KafkaConsumer<byte[], byte[]> consumer, ClusterFilter filter) {
-        long delivered = resumeAt;
+        delivered = resumeAt;
         resumeAt = 0;
         Placement placement = placement(consumer);
         while (placement == null) {

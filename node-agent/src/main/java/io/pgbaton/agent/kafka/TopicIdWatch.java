@@ -2,6 +2,7 @@ package io.pgbaton.agent.kafka;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.ClientSettings;
+import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
 import java.util.List;
@@ -64,7 +65,8 @@ final class TopicIdWatch implements Runnable {
 
     private boolean check() throws InterruptedException {
         String topic = Topic.DECISIONS.topicName();
-        try (Admin admin = Admin.create(ClientSettings.admin(kafka, client))) {
+        try (Admin admin = Admin.create(ClientSettings.admin(kafka, client));
+                var _ = ClockWatch.of(admin)) {
             Uuid id = Objects.requireNonNull(admin.describeTopics(List.of(topic))
                             .allTopicNames()
                             .get()
