@@ -1,8 +1,14 @@
 package io.pgbaton.agent.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.LocalSessions;
+import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.Decision;
@@ -17,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -142,6 +149,28 @@ class RejectedAgentLoginTest {
         Operator.execute(first, "ALTER ROLE postgres LOGIN");
         cluster.await(3, TestCluster::streams);
         cluster.awaitEvent(3, EventKind.SERVER_RESTORED);
+    }
+
+    @Test
+    void pausesBetweenRejectedLoginsAndConnectsAfterTheRepair(TestCluster cluster) throws Exception {
+        TestNode node = cluster.primary(1);
+        Operator.createRole(node);
+        Operator.execute(node, "CREATE ROLE locked SUPERUSER NOLOGIN");
+        LocalSessions sessions = new LocalSessions(
+                Conninfo.parse(node.server.conninfo()).with("user", "locked"),
+                new ServerProcesses(new DataDirectory(node.server.dataDirectory())),
+                new Sessions(Optional.empty()));
+
+        // a new attempt would throw a new exception
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(catchThrowable(() -> sessions.connect(TIMEOUT)))
+                        .hasMessageContaining("not permitted to log in")
+                        .isSameAs(catchThrowable(() -> sessions.connect(TIMEOUT))));
+
+        Operator.execute(node, "ALTER ROLE locked LOGIN");
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> sessions.connect(TIMEOUT).close());
     }
 
     private static String awaitServiceDetails(TestCluster cluster, int count) {
