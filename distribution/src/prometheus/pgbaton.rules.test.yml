@@ -46,6 +46,31 @@ tests:
               description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
               runbook: 'docs/reference/findings.md'
 
+  - name: a reboot delays the findings that it causes, and keeps earlier alerts firing
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_monitor_ready', values: '1x15'}
+      - {series: 'pgbaton_cluster_rebooting{cluster="orders"}', values: '0 1x9 0x4'}
+      - {series: 'pgbaton_findings_open{cluster="orders",finding="node_silent",severity="warning"}', values: '_ _ 1x13'}
+      - {series: 'pgbaton_findings_open{cluster="orders",finding="standby_lagging",severity="warning"}', values: '1x12 stale'}
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: PgbatonFinding
+        exp_alerts:
+          - exp_labels: {cluster: orders, finding: standby_lagging, severity: warning}
+            exp_annotations:
+              summary: 'Cluster orders has the open finding standby_lagging'
+              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
+              runbook: 'docs/reference/findings.md'
+      - eval_time: 14m
+        alertname: PgbatonFinding
+        exp_alerts:
+          - exp_labels: {cluster: orders, finding: node_silent, severity: warning}
+            exp_annotations:
+              summary: 'Cluster orders has the open finding node_silent'
+              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
+              runbook: 'docs/reference/findings.md'
+
   - name: an unreachable node alerts directly only while the history database is down
     interval: 30s
     input_series:

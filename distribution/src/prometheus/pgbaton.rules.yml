@@ -62,13 +62,21 @@ groups:
           description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
           runbook: 'docs/troubleshooting/replication-problems.md'
 
+      # New findings that a reboot explains. The three minutes let the node stream again and the findings resolve.
+      - record: pgbaton:findings_of_reboots
+        expr: >-
+          max by (cluster, finding) (
+            pgbaton_findings_open{finding=~"node_silent|standby_(down|detached|lagging)|no_electable_standby|synchronous_degraded"}
+          ) and on (cluster) max_over_time(pgbaton_cluster_rebooting[3m]) == 1
+          unless on (cluster, finding) ALERTS{alertname="PgbatonFinding",alertstate="firing"}
+
       # Covers the findings that have no rule above, with their thresholds and delays. Requires the history database.
       - alert: PgbatonFinding
         expr: >-
           (max by (cluster, finding, severity) (
             pgbaton_findings_open{severity!="notice",finding!~"no_primary|two_primaries"}
             or (pgbaton_findings_open{finding="two_primaries"} unless on (cluster) pgbaton_failovers_total)
-          ) > 0 unless on () pgbaton:notifier_alerting)
+          ) > 0 unless on (cluster, finding) pgbaton:findings_of_reboots unless on () pgbaton:notifier_alerting)
           or (max by (cluster, finding, severity) (ALERTS{alertname="PgbatonFinding",alertstate="firing"}) unless on () max(pgbaton_monitor_ready) == 1)
         annotations:
           summary: 'Cluster {{ $labels.cluster }} has the open finding {{ $labels.finding }}'

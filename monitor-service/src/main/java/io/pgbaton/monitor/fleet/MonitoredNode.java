@@ -3,6 +3,7 @@ package io.pgbaton.monitor.fleet;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.report.DescriptionInterner;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -130,6 +131,14 @@ public record MonitoredNode(
 
     public Optional<Role> reportedRole() {
         return heartbeat().map(heartbeat -> heartbeat.server().role());
+    }
+
+    /// Whether the agent has announced a clean shutdown.
+    public boolean isStopping() {
+        return Optional.ofNullable(description)
+                .map(NodeDescribed::agent)
+                .filter(AgentReport::stopping)
+                .isPresent();
     }
 
     /// Returns the problems that the agent reports.

@@ -23,12 +23,20 @@ final class FleetSeries {
     /// Long enough that a brief Kafka outage is not mistaken for a host failure.
     private static final long NODE_GONE_MILLIS = 30_000;
 
+    /// The notifier allows a reboot the same time.
+    private static final long REBOOT_MILLIS = 600_000;
+
     private final Detail detail;
     private final Map<ClusterId, Long> failoverCounts;
     private final GaugeMetricFamily writers = new GaugeMetricFamily(
             "pgbaton_cluster_writers",
             "Nodes in the cluster that report accepting writes; must never exceed 1",
             List.of("cluster"));
+    private final GaugeMetricFamily rebooting = new GaugeMetricFamily(
+            "pgbaton_cluster_rebooting",
+            "1 if nodes are silent, and all of them were shut down cleanly in the last ten minutes",
+            List.of("cluster"));
+
     private final CounterMetricFamily failovers = new CounterMetricFamily(
             "pgbaton_failovers", "Failovers of the cluster since the monitor started", List.of("cluster"));
     private final GaugeMetricFamily labels = new GaugeMetricFamily(
@@ -75,7 +83,7 @@ final class FleetSeries {
         }
         List<MetricFamilySamples> all = new ArrayList<>(totals.families());
         if (detail.clusters()) {
-            all.addAll(List.of(writers, failovers, labels));
+            all.addAll(List.of(writers, rebooting, failovers, labels));
         }
         if (detail.nodes()) {
             all.addAll(List.of(lag, age, pendingRestart));
@@ -97,6 +105,10 @@ final class FleetSeries {
                 writers.addMetric(List.of(cluster.state().cluster().name()), writerCount);
             }
         }
+        if (detail.clusters() && !cluster.view().wasRemoved()) {
+            rebooting.addMetric(List.of(cluster.state().cluster().name()), isRebooting(cluster) ? 1 : 0);
+        }
+
         for (NodeId node : cluster.nodes()) {
             OptionalLong lagBytes = cluster.lagBytes(node);
             totals.pendingRestart += cluster.vitals(node)
@@ -110,6 +122,16 @@ final class FleetSeries {
                 addSeries(cluster, cluster.node(node), lagBytes);
             }
         }
+    }
+
+    private static boolean isRebooting(ClusterSnapshot cluster) {
+        List<MonitoredNode> silent = cluster.nodes().stream()
+                .filter(node -> !cluster.isReporting(node))
+                .map(cluster::node)
+                .toList();
+        return !silent.isEmpty()
+                && silent.stream()
+                        .allMatch(node -> node.isStopping() && node.ageMillis(cluster.asOf()) < REBOOT_MILLIS);
     }
 
     private void addSeries(ClusterSnapshot cluster) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 @ConfigMapping(prefix = "pgbaton.metrics")
 public interface MetricsConfig {
 
-    /// Whether to export per-cluster series: writable nodes, failovers and labels.
+    /// Whether to export per-cluster series: writable nodes, reboots, failovers and labels.
     @WithDefault("true")
     boolean clusters();
 

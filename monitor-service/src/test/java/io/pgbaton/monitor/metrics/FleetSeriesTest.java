@@ -6,6 +6,8 @@ import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
+import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FleetSeriesTest {
@@ -64,6 +67,33 @@ class FleetSeriesTest {
                 .containsEntry("pgbaton_node_lag_bytesorders-1,2", 2_000.0)
                 .doesNotContainKey("pgbaton_node_lag_bytesorders-1,1")
                 .containsEntry("pgbaton_heartbeat_age_secondsorders-1,1", 1.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1, 0", "true, 60, 1", "true, 601, 0", "false, 60, 0"})
+    void cleanShutdownCountsAsRebootForTenMinutes(boolean clean, int seconds, double expected) {
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
+        Node standby = Node.of("orders", 2);
+        Instant now = RECEIVED_AT.plusSeconds(seconds);
+        picture.apply(Views.steady("orders", 1, 2));
+        picture.apply(
+                new NodeDescribed(
+                        standby.cluster(),
+                        standby.id(),
+                        standby.boot(),
+                        standby.profile(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        new AgentReport(500, clean, false, false, false, List.of(), 0)),
+                RECEIVED_AT);
+        picture.apply(standby.standby(1, 1, 10, 10), RECEIVED_AT);
+        picture.apply(Node.of("orders", 1).primary(1, 10), now);
+
+        assertThat(series(ALL, picture.at(now)).get("pgbaton_cluster_rebootingorders"))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -134,7 +164,7 @@ class FleetSeriesTest {
                 .isEqualTo(series(totals, fleet(0)).keySet())
                 .hasSize(6);
         assertThat(series(new FleetSeries.Detail(true, false, Set.of()), fleet(50)))
-                .hasSize(6 + 3 * 50);
+                .hasSize(6 + 4 * 50);
     }
 
     @ParameterizedTest
