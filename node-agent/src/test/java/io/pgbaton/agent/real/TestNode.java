@@ -241,6 +241,15 @@ final class TestNode implements AutoCloseable {
         }
     }
 
+    /// A program such as `pg_ctl` outlives the agent, and would keep writing to the node's directory.
+    private void killChildPrograms() {
+        Process running = agent;
+        if (running != null && running.isAlive()) {
+            Signal.STOP.sendTo(running.pid());
+            running.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
     /// Kills the agent and the server, as the loss of their host would.
     void killHost() {
         killAgent();
@@ -358,6 +367,7 @@ final class TestNode implements AutoCloseable {
 
     @Override
     public void close() {
+        killChildPrograms();
         killAgent();
         // with a guard, that killed only the guard
         ProcessId.in(stateDirectory().resolve("agent.pid")).ifPresent(leftover -> leftover.send(Signal.KILL));
