@@ -17,6 +17,7 @@
 
   <modules>
     <module>libs/contracts</module>
+    <module>libs/assessment</module>
     <module>libs/credentials</module>
     <module>libs/authority</module>
     <module>libs/kafka-broker</module>
@@ -134,6 +135,11 @@
       <dependency>
         <groupId>io.pgbaton</groupId>
         <artifactId>service-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>assessment</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

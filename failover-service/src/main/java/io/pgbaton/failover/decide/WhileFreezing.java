@@ -1,9 +1,9 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.election.ElectionChoice;

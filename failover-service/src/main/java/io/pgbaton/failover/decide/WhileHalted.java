@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -8,7 +9,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.failover.decide.candidate.CommitProof;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.election.RecoveryWait;
 import io.pgbaton.failover.decide.membership.AgentReplacement;

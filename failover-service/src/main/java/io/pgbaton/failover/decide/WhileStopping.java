@@ -1,9 +1,9 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.request.Poolers;
 import io.pgbaton.failover.decide.request.SwitchoverStart;

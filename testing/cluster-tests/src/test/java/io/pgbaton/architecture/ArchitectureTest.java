@@ -20,6 +20,7 @@ class ArchitectureTest {
     /// The packages that make decisions. They must be deterministic, so that the simulation can run them.
     private static final String[] PURE_PACKAGES = {
         "io.pgbaton.contracts",
+        "io.pgbaton.assessment",
         "io.pgbaton.agent.migration.assess",
         "io.pgbaton.agent.lease",
         "io.pgbaton.agent.decide",
@@ -91,6 +92,7 @@ class ArchitectureTest {
                         resideInAnyPackage(
                                 "io.pgbaton.contracts..",
                                 "io.pgbaton.credentials..",
+                                "io.pgbaton.assessment..",
                                 "io.pgbaton.authority..",
                                 "io.pgbaton.service..",
                                 "io.pgbaton.messaging..",

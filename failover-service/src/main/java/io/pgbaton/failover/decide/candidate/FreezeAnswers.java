@@ -1,5 +1,8 @@
 package io.pgbaton.failover.decide.candidate;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -140,6 +143,11 @@ public record FreezeAnswers(
         SystemId expected = situation.view().reign().systemId();
         Optional<SystemId> reported = situation.of(node).systemId();
         return expected == null || reported.isEmpty() || reported.get().equals(expected);
+    }
+
+    public CommitProof commitProof(Situation situation, Phase.Freezing freezing) {
+        return new CommitProof(
+                freezing.cause() == Reason.LOSS_ACCEPTED ? List.of() : situation.synchronousSets(), promised);
     }
 
     public boolean isComplete() {

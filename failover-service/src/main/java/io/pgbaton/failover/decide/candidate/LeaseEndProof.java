@@ -1,5 +1,7 @@
 package io.pgbaton.failover.decide.candidate;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.Disqualification;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;

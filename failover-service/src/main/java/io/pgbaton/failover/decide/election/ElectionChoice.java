@@ -1,16 +1,16 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.ElectionInitiator;
+import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.failover.decide.candidate.Candidate;
-import io.pgbaton.failover.decide.candidate.CommitProof;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
-import io.pgbaton.failover.decide.candidate.RankingResult;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;

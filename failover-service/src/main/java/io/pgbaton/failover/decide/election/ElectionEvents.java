@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -8,7 +9,6 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
-import io.pgbaton.failover.decide.candidate.RankingResult;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.LeaseExtension;

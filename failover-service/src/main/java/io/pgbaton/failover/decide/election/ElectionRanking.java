@@ -1,18 +1,18 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CandidateRanking;
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.Disqualification;
+import io.pgbaton.assessment.ElectionInitiator;
+import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.failover.decide.candidate.Candidate;
-import io.pgbaton.failover.decide.candidate.CandidateRanking;
-import io.pgbaton.failover.decide.candidate.CommitProof;
-import io.pgbaton.failover.decide.candidate.Disqualification;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
-import io.pgbaton.failover.decide.candidate.RankingResult;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
 
     /// Omits a former primary that lacks WAL which a standby streamed from it: its host was restored from a backup.
     List<Candidate> formerPrimaries() {
-        return proof().eligibleFormerPrimaries(situation, answers.formerPrimaries()).stream()
+        return proof().eligibleFormerPrimaries(situation.view(), answers.formerPrimaries()).stream()
                 .filter(former -> ElectionInitiator.isEmergency(freezing)
                         || answers.promised().stream().noneMatch(standby -> isTooFarAhead(standby, former)))
                 .toList();
@@ -114,7 +114,7 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
     }
 
     CommitProof proof() {
-        return CommitProof.in(situation, freezing, answers);
+        return answers.commitProof(situation, freezing);
     }
 
     private String location() {

@@ -1,5 +1,7 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
@@ -7,9 +9,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.NodeProfile;
-import io.pgbaton.failover.decide.candidate.Candidate;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
-import io.pgbaton.failover.decide.candidate.RankingResult;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
-import io.pgbaton.failover.decide.candidate.CommitProof;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;

@@ -1,5 +1,8 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.ElectionInitiator;
+import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -8,10 +11,7 @@ import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
-import io.pgbaton.failover.decide.candidate.Candidate;
-import io.pgbaton.failover.decide.candidate.ElectionInitiator;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
-import io.pgbaton.failover.decide.candidate.RankingResult;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;

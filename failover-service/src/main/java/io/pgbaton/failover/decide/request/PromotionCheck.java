@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.request;
 
+import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -9,7 +10,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ServerState;
-import io.pgbaton.failover.decide.candidate.CommitProof;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.state.LeaseExtension;

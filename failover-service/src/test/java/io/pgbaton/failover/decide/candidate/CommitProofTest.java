@@ -2,6 +2,8 @@ package io.pgbaton.failover.decide.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;

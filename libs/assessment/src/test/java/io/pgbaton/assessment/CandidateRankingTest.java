@@ -1,4 +1,4 @@
-package io.pgbaton.failover.decide.candidate;
+package io.pgbaton.assessment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,8 @@
-package io.pgbaton.failover.decide.candidate;
+package io.pgbaton.assessment;
 
-import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.failover.decide.state.Situation;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,11 +21,6 @@ public record CommitProof(List<ClusterPolicy.Synchronous> activeSets, List<Candi
     private static final Comparator<Candidate> POSITION = Comparator.comparing(
                     (Candidate candidate) -> candidate.position().timeline())
             .thenComparing(Candidate::furthest);
-
-    public static CommitProof in(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
-        boolean lossAccepted = freezing.cause() == Reason.LOSS_ACCEPTED;
-        return new CommitProof(lossAccepted ? List.of() : situation.synchronousSets(), answers.promised());
-    }
 
     /// Whether too few synchronous standbys have promised for a proof.
     public boolean isMissing() {
@@ -61,9 +54,9 @@ public record CommitProof(List<ClusterPolicy.Synchronous> activeSets, List<Candi
     }
 
     /// Only the last of the former primaries is guaranteed to have the commits that it acknowledged.
-    public List<Candidate> eligibleFormerPrimaries(Situation situation, List<Candidate> lastResort) {
+    public List<Candidate> eligibleFormerPrimaries(ClusterView view, List<Candidate> lastResort) {
         return lastResort.stream()
-                .filter(former -> activeSets.isEmpty() || situation.view().isPrimary(former.node()))
+                .filter(former -> activeSets.isEmpty() || view.isPrimary(former.node()))
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-package io.pgbaton.failover.decide.candidate;
+package io.pgbaton.assessment;
 
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;

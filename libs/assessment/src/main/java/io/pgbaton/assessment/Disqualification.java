@@ -1,4 +1,4 @@
-package io.pgbaton.failover.decide.candidate;
+package io.pgbaton.assessment;
 
 /// The reason why a node that promised cannot be chosen.
 public enum Disqualification {
