@@ -148,6 +148,11 @@ final class NodeSetup {
             throw CommandFailed.badConfig(
                     "the server in " + server.data() + " " + obstacle + ": follow docs/installation/agents.md instead");
         });
+        server.startFileInUse().ifPresent(file -> {
+            throw CommandFailed.badConfig(
+                    file
+                            + " has settings that only Debian's start script reads: put variables into `systemctl edit pgbaton-agent` on every host and options into postgresql.conf, then comment them out there");
+        });
         if (!found.unused() && !found.restartChanges().isEmpty() && !restartAllowed) {
             throw CommandFailed.badConfig("PostgreSQL must restart for " + String.join(", ", found.restartChanges())
                     + ", which ends all sessions and empties unlogged tables: add --restart to allow it");

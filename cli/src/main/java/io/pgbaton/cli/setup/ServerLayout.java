@@ -3,6 +3,7 @@ package io.pgbaton.cli.setup;
 import io.pgbaton.cli.host.HostCommand;
 import io.pgbaton.cli.host.HostFiles;
 import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.contracts.conf.ConfLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,6 +92,18 @@ record ServerLayout(
     Path configFile() {
         return (debianName == null ? data() : Path.of("/etc/postgresql/" + postgres.major(), debianName))
                 .resolve("postgresql.conf");
+    }
+
+    /// Returns Debian's `environment` or `pg_ctl.conf` if it has a value, which a start by the agent would drop.
+    Optional<Path> startFileInUse() {
+        return Stream.of("environment", "pg_ctl.conf")
+                .map(configFile()::resolveSibling)
+                .filter(file -> debianName != null && Files.exists(file))
+                .filter(file -> HostFiles.read(file)
+                        .lines()
+                        .anyMatch(line -> ConfLine.parse(line) instanceof ConfLine.Setting setting
+                                && !setting.value().isBlank()))
+                .findFirst();
     }
 
     /// Describes what the nodes of a cluster must share, because a clone copies the primary's configuration.

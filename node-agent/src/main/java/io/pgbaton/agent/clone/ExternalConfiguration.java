@@ -20,13 +20,16 @@ record ExternalConfiguration(SourceFiles.ExternalConfigFiles files, ExternalFile
             redirectSettings(copy, dataDirectory);
         }
         for (Map.Entry<Path, byte[]> file : files.contents().entrySet()) {
-            Path target =
-                    where == ExternalFiles.PGDATA ? copy.resolve(file.getKey().getFileName()) : file.getKey();
+            Path target = where == ExternalFiles.PGDATA ? copy.resolve(nameInCopy(file.getKey())) : file.getKey();
             try {
                 Files.createDirectories(target.getParent());
                 Path temporary = target.resolveSibling(target.getFileName() + ".pgbaton");
                 Files.write(temporary, file.getValue());
-                Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-------"));
+                Files.setPosixFilePermissions(
+                        temporary,
+                        Files.exists(target)
+                                ? Files.getPosixFilePermissions(target)
+                                : PosixFilePermissions.fromString("rw-------"));
                 AtomicFiles.move(temporary, target);
             } catch (IOException e) {
                 throw new IOException(
@@ -36,6 +39,16 @@ record ExternalConfiguration(SourceFiles.ExternalConfigFiles files, ExternalFile
                         e);
             }
         }
+    }
+
+    /// An included file keeps its path relative to `postgresql.conf`.
+    private Path nameInCopy(Path file) {
+        Path main = files.locations().get("config_file");
+        return main == null
+                        || files.locations().containsValue(file)
+                        || !file.normalize().startsWith(main.resolveSibling(""))
+                ? file.getFileName()
+                : main.resolveSibling("").relativize(file.normalize());
     }
 
     /// The copied configuration still refers to the original paths. `config_file` cannot be set in a file, and

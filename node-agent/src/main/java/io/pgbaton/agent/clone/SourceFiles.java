@@ -74,7 +74,7 @@ final class SourceFiles {
 
     /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory. Requires
     /// a superuser, or `pg_read_all_settings`, `pg_read_server_files` and permission to execute
-    /// `pg_read_binary_file(text)`.
+    /// `pg_read_binary_file(text)`. Also reads the included files in effect below the same directory.
     ExternalConfigFiles configuration(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
                 Statement statement = connection.createStatement();
@@ -82,13 +82,22 @@ final class SourceFiles {
                         SELECT name, setting, pg_catalog.pg_read_binary_file(setting) FROM pg_catalog.pg_settings
                          WHERE name IN ('config_file', 'hba_file', 'ident_file')
                            AND NOT pg_catalog.starts_with(setting, pg_catalog.current_setting('data_directory') || '/')
-                         ORDER BY name
+                         UNION ALL
+                        SELECT NULL, f, pg_catalog.pg_read_binary_file(f)
+                          FROM (SELECT DISTINCT sourcefile FROM pg_catalog.pg_settings) AS included(f),
+                               pg_catalog.current_setting('config_file') AS main
+                         WHERE f <> main AND pg_catalog.starts_with(f, substring(main FROM '^.*/'))
+                           AND NOT pg_catalog.starts_with(f, pg_catalog.current_setting('data_directory') || '/')
+                           AND (pg_catalog.pg_stat_file(f, true)).size IS NOT NULL
+                         ORDER BY 1
                         """)) {
             Map<String, Path> locations = new LinkedHashMap<>();
             Map<Path, byte[]> contents = new LinkedHashMap<>();
             while (rows.next()) {
                 Path location = Path.of(rows.getString(2));
-                locations.put(rows.getString(1), location);
+                if (rows.getString(1) != null) {
+                    locations.put(rows.getString(1), location);
+                }
                 contents.put(location, rows.getBytes(3));
             }
             return new ExternalConfigFiles(locations, contents);
