@@ -78,7 +78,7 @@ public final class MoveLoop {
         this.session =
                 new PreopenedSession(server.postgres(), server.config().timing().hang());
         this.elections = new ElectionResponder(server, cluster, session);
-        CommitQuorum commits = new CommitQuorum(server);
+        CommitQuorum commits = new CommitQuorum(server, session);
         this.adoption = new ViewAdoption(cluster, commits);
         this.lineage = new LineageTracker(new LineageFile(server.state().path()));
         this.archive = new ArchiveHandover(server, cluster.events());

@@ -3,6 +3,8 @@ package io.pgbaton.agent.failover;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.SynchronousCommitState;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.agent.postgres.SessionQuery;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import java.io.IOException;
@@ -27,6 +29,7 @@ public final class CommitQuorum {
     private static final long RELOAD_GRACE_NANOS = 200_000_000;
 
     private final ServerContext server;
+    private final PreopenedSession session;
     /// The names of the view's synchronous standbys, once commits wait for exactly these.
     private @Nullable SynchronousStandbyNames active;
     /// The names from the most recently adopted view.
@@ -39,7 +42,8 @@ public final class CommitQuorum {
     /// Whether the checkpointer may not have enabled synchronous commits yet.
     private boolean enabling;
 
-    public CommitQuorum(ServerContext server) {
+    public CommitQuorum(ServerContext server, PreopenedSession session) {
+        this.session = session;
         this.server = server;
     }
 
@@ -95,8 +99,18 @@ public final class CommitQuorum {
     }
 
     private SynchronousCommitState queryState() throws SQLException {
+        return query(SynchronousCommitState::query);
+    }
+
+    /// Uses the open session if the agent is locked out. The postmaster reloads before it signals that session.
+    private <T> T query(SessionQuery<T> query) throws SQLException {
         try (Connection connection = server.postgres().connect(TIMEOUT)) {
-            return SynchronousCommitState.query(connection);
+            return query.run(connection);
+        } catch (SQLException e) {
+            if (!SessionFailure.isLockedOut(e)) {
+                throw e;
+            }
+            return query.run(session.borrow());
         }
     }
 
@@ -166,16 +180,12 @@ public final class CommitQuorum {
     }
 
     private boolean isReloaded(Quorum quorum) throws SQLException {
-        try (Connection connection = server.postgres().connect(TIMEOUT)) {
-            return SynchronousCommitState.setting(connection).equals(quorum.setting())
-                    && (!enabling || SynchronousCommitState.isCheckpointerReady(connection));
-        }
+        return query(connection -> SynchronousCommitState.setting(connection).equals(quorum.setting())
+                && (!enabling || SynchronousCommitState.isCheckpointerReady(connection)));
     }
 
     private String currentSetting() throws SQLException {
-        try (Connection connection = server.postgres().connect(TIMEOUT)) {
-            return SynchronousCommitState.setting(connection);
-        }
+        return query(SynchronousCommitState::setting);
     }
 
     /// On the primary: reverts a setting that this agent did not make, and returns it. `adopted` is whether the node

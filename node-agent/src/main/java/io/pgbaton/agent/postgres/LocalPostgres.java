@@ -239,6 +239,15 @@ public final class LocalPostgres implements Postgres {
         }
         try (Connection connection = connect(config.timing().hang())) {
             configure(connection, settings);
+        } catch (SQLException e) {
+            // A standby receives the repair of the agent's role only after it has been pointed at the new primary.
+            if (!SessionFailure.isLockedOut(e)) {
+                throw e;
+            }
+            directory.autoConf().set(settings);
+            if (!reload().done()) {
+                throw e;
+            }
         }
     }
 

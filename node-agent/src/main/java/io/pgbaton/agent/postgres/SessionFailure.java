@@ -30,6 +30,11 @@ public enum SessionFailure {
         return causes(failed).anyMatch(SessionFailure::isTransport) ? UNREACHED : ANSWERED;
     }
 
+    /// Whether a login failed because of `pg_hba.conf`, the password or the role's privileges.
+    public static boolean isLockedOut(SQLException failed) {
+        return sqlState(failed).matches("28.*|42501");
+    }
+
     private static boolean isServerError(Throwable cause) {
         return (cause instanceof PSQLException from && from.getServerErrorMessage() != null)
                 || cause instanceof WrongServerException;
