@@ -253,6 +253,10 @@ public final class Reconciler {
                     .or(services::pendingServiceAction)
                     .orElse(new Move.Stay("following " + view.nameOf(upstream.get())));
         }
+        Optional<Move> service = services.pendingServiceAction();
+        if (service.isPresent()) {
+            return service.get();
+        }
         // A node that has adopted the command's view has streamed since, so this is a new loss of its upstream.
         boolean requested = log.orders()
                 .pending(Decision.Rejoin.class)
