@@ -117,6 +117,13 @@ public final class ServerProblemDetector {
 
     private static Optional<ServerProblem> restore(Observation observation) {
         ServerStatus status = observation.status();
+        if (status != null && status.receiver().settingsTooLow()) {
+            return problem(
+                    Reason.RESTORE_IN_PROGRESS,
+                    "Point-in-time recovery has stopped before its target: "
+                            + status.receiver().replayBlockedBy()
+                            + ". Restart the agent, which starts PostgreSQL with the higher value.");
+        }
         return status != null && status.receiver().isPaused()
                 ? problem(
                         Reason.RESTORE_COMPLETE,
