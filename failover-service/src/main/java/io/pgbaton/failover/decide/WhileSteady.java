@@ -141,7 +141,7 @@ public final class WhileSteady {
 
     /// Rewrites the current view, because the decision log retains records for only two weeks (rule O5). The timers
     /// start with the service, so the first rewrite comes after one hour instead of one day.
-    private void rewriteViewPeriodically() {
+    void rewriteViewPeriodically() {
         if (situation.phaseLasted(FIRST_REWRITE_DELAY)
                 && situation.isDue(Milestone.of(Milestone.Kind.VIEW_REWRITTEN), REWRITE_INTERVAL)) {
             draft.mark(Milestone.of(Milestone.Kind.VIEW_REWRITTEN));

@@ -44,6 +44,9 @@ public final class WhileUnregistered {
         Optional<ClusterView> newest = stored.newest();
         if (newest.isEmpty()) {
             RequestDispatcher.process(situation, draft);
+            if (situation.view().wasRemoved() && !draft.hasChange()) {
+                new WhileSteady(situation, draft).rewriteViewPeriodically();
+            }
             return;
         }
         Optional<ClusterView> proven = ofLeaseHolder().or(() -> newest.filter(this::isSafe));
