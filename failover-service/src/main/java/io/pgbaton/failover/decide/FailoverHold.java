@@ -1,12 +1,16 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.policy.PolicySetting;
+import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.failover.decide.election.MemberReports;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -66,14 +70,37 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .overrides()
                 .get(PolicySetting.ON_CRASH)
                 .filter("restart"::equals)
+                .map(_ -> "on_crash is restart")
+                .or(() -> unfitStandbys(situation))
                 .filter(_ ->
                         isRestartAwaited(situation, situation.rules().timeouts().promotion())
                                 || situation.isProgressing(situation.primary()))
                 .map(
-                        _ -> new FailoverHold(
+                        why -> new FailoverHold(
                                 Reason.RESTART_IN_PLACE,
-                                "on_crash is restart",
+                                why,
                                 "a standby takes over if the restart fails; run `pgbaton standby promote` to fail over immediately"));
+    }
+
+    /// A restart serves the clients better than a standby that would fail them (rule P7).
+    private static Optional<String> unfitStandbys(Situation situation) {
+        FitnessAssessment fitness = situation.fitness();
+        List<NodeId> standbys = situation.view().members().stream()
+                .filter(member ->
+                        member.electable() && member.profile().election().automatic())
+                .map(ClusterView.Member::node)
+                .filter(node -> !situation.view().isPrimary(node))
+                .toList();
+        boolean unfit = standbys.stream()
+                .allMatch(node -> fitness.worst(node)
+                        .filter(defect -> defect.impact() == Defect.Impact.CLIENTS)
+                        .isPresent());
+        return unfit && fitness.obstacleToStart(situation.primary()).isEmpty()
+                ? standbys.stream()
+                        .findFirst()
+                        .flatMap(fitness::obstacleToPromotion)
+                        .map(why -> "no standby is fit: " + why)
+                : Optional.empty();
     }
 
     /// Limits flapping: whatever made one primary fail may make the next one fail too.

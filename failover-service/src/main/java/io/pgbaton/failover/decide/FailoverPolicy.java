@@ -12,6 +12,7 @@ import io.pgbaton.failover.decide.membership.RefusedAgents;
 import io.pgbaton.failover.decide.operation.OperationCoordinator;
 import io.pgbaton.failover.decide.operation.TaskPlan;
 import io.pgbaton.failover.decide.request.Feasibility;
+import io.pgbaton.failover.decide.request.FreshFacts;
 import io.pgbaton.failover.decide.request.PolicyRequests;
 import io.pgbaton.failover.decide.request.RequestCheck;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
@@ -23,6 +24,7 @@ import io.pgbaton.failover.decide.state.EffectiveRules;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.decide.state.Situation;
+import java.util.List;
 
 /// Decides the next step for one cluster. The decision depends only on the current state, never on the last event.
 /// A lost or late event therefore only delays it, and a restarted service can resume from any phase (rule O2).
@@ -74,6 +76,11 @@ public final class FailoverPolicy {
         if (!draft.hasChange()) {
             RequestDispatcher.process(situation, draft);
         }
+    }
+
+    /// Returns the nodes whose response to an inspection is outstanding.
+    public List<NodeId> awaitedInspections(ClusterState state, String token, DecisionTime now) {
+        return FreshFacts.awaited(new Situation(state, rules, now, operations), token);
     }
 
     public EffectivePolicy describe(ClusterView view) {

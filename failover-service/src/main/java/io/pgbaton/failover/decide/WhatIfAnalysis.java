@@ -1,15 +1,14 @@
 package io.pgbaton.failover.decide;
 
+import io.pgbaton.assessment.Candidate;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.WhatIf;
-import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Predicts what would happen if a node and its host failed now. It builds a hypothetical state and runs the real
 /// decision code on it.
@@ -75,8 +75,11 @@ record WhatIfAnalysis(Situation live) {
         }
         Reason reason = hold.map(FailoverHold::reason).orElse(election.decided().reason());
         boolean failsOver = blockers.isEmpty();
+        Optional<String> unfit = Optional.ofNullable(chosen).flatMap(live.fitness()::obstacleToPromotion);
+        unfit.ifPresent(blockers::add);
         String summary = failsOver && chosen != null
                 ? live.name(chosen) + " would take over from " + live.name(node)
+                        + (unfit.isPresent() ? ", but is not fit to be the primary" : "")
                 : "No standby would take over from " + live.name(node);
         return new WhatIf(
                 live.view().cluster(),
@@ -84,7 +87,8 @@ record WhatIfAnalysis(Situation live) {
                 new WhatIf.Outcome(
                         failsOver, failsOver ? chosen : null, reason, failsOver ? change.gapBytes() : null, summary),
                 election.candidates(),
-                blockers);
+                blockers,
+                warnings(election, blockers));
     }
 
     /// The loss of a standby causes no failover, but leaves one candidate fewer for the next one.
@@ -113,7 +117,18 @@ record WhatIfAnalysis(Situation live) {
                         null,
                         live.primaryName() + " would stay primary without " + live.name(node) + lost),
                 next.candidates(),
-                blockers);
+                blockers,
+                warnings(next, blockers));
+    }
+
+    /// Covers every candidate, because any of them may have the most WAL at the time of a failure.
+    private List<String> warnings(Explanation election, List<String> blockers) {
+        return Stream.concat(
+                        live.fitness().describe(live.primary(), _ -> true),
+                        election.candidates().stream()
+                                .flatMap(candidate -> live.fitness().warnings(candidate.node())))
+                .filter(warning -> !blockers.contains(warning))
+                .toList();
     }
 
     /// Returns the same cluster with `node` silent for longer than a lease and the silence proven by a marker.
@@ -183,25 +198,11 @@ record WhatIfAnalysis(Situation live) {
         return simulated
                 .of(node)
                 .heartbeat()
-                .flatMap(WhatIfAnalysis::position)
+                .flatMap(Candidate::positionIn)
                 .map(position -> simulated
                         .of(node)
                         .promotionBlocker()
                         .map(why -> FreezeAnswer.refused(simulated.view().cluster(), node, next, position, why))
                         .orElseGet(() -> FreezeAnswer.promised(simulated.view().cluster(), node, next, position)));
-    }
-
-    private static Optional<FreezeAnswer.Position> position(Heartbeat heartbeat) {
-        Heartbeat.Wal wal = heartbeat.server().wal();
-        if (wal == null) {
-            return Optional.empty();
-        }
-        Heartbeat.Replication replication = heartbeat.server().replication();
-        String blocked = replication == null ? null : replication.replayBlockedBy();
-        Lsn replayed = wal.replayed();
-        Lsn flushed = wal.flushed();
-        return flushed == null || replayed == null
-                ? Optional.empty()
-                : Optional.of(new FreezeAnswer.Position(wal.timeline(), flushed, replayed, blocked));
     }
 }

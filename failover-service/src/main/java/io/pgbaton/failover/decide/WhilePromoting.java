@@ -147,12 +147,14 @@ public final class WhilePromoting {
     private void becomeSteady(Heartbeat heartbeat) {
         ClusterView.Reign reign = situation.view().reign().confirmedBy(heartbeat);
         String explanation = situation.primaryName() + " is primary under term " + reign.term();
+        PromotionEvents events = new PromotionEvents(situation, promoting, draft);
+        events.recordGap();
         draft.change(
                 reign,
                 new Phase.Steady(),
                 following(reign),
                 new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
-        new PromotionEvents(situation, promoting, draft).emit(reign.timeline());
+        events.emit(reign.timeline());
         situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)

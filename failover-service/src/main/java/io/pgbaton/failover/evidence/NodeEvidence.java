@@ -7,6 +7,7 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.DescriptionInterner;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -219,6 +220,11 @@ public record NodeEvidence(
     /// Whether the node cannot promise, because the primary may be running without its grants (rule L13).
     public boolean isExcused() {
         return agent().filter(AgentReport::excused).isPresent();
+    }
+
+    /// Empty for a witness and for an agent of an earlier release.
+    public Optional<Fitness> fitness() {
+        return Optional.ofNullable(description).map(NodeDescribed::fitness);
     }
 
     public Optional<ParameterReport> parameters() {

@@ -2,9 +2,11 @@ package io.pgbaton.failover.http;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -12,6 +14,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 public class ExplainResource {
 
     private final FailoverService service;
+    private final CurrentCaller callers;
     private final InstantSource clock = InstantSource.system();
 
-    ExplainResource(FailoverService service) {
+    ExplainResource(FailoverService service, CurrentCaller callers) {
+        this.callers = callers;
         this.service = service;
     }
 
@@ -71,7 +76,11 @@ public class ExplainResource {
                         "Another failover service instance owns cluster \"" + cluster
                                 + "\". Send the request to that instance.");
             }
-            return whatIf(state.get(), node);
+            // A viewer must not cause work on the nodes, or records in the decision log.
+            Optional<ClusterState> fresh = callers.get().may(AccessRole.OPERATOR, cluster)
+                    ? DryRunInspection.of(service, List.of(cluster), null).state(cluster)
+                    : state;
+            return whatIf(fresh.orElse(state.get()), node);
         } catch (IllegalArgumentException e) {
             return JsonResponses.error(Response.Status.BAD_REQUEST, String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,7 @@
 package io.pgbaton.failover.http;
 
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.fleet.ClusterAccess;
 import io.pgbaton.contracts.fleet.ClusterConfiguration;
 import io.pgbaton.contracts.fleet.FleetSelector;
 import io.pgbaton.contracts.fleet.OperationRequest;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +120,7 @@ public class OperationResource {
                             OperationControl.Status.PREPARING,
                             0,
                             null,
-                            clusters.stream()
-                                    .map(cluster -> preview(fleet, cluster, operation))
-                                    .toList());
+                            preview(fleet, clusters, operation, request.asked().dryRun()));
                     return request.asked().dryRun()
                             ? JsonResponses.json(Response.Status.OK, plan)
                             : service.send(request, _ -> plan);
@@ -129,6 +129,29 @@ public class OperationResource {
 
     private static RequestId startId(RequestId operation) {
         return new RequestId(operation + ".start");
+    }
+
+    /// Validation can load a library on the nodes, so it needs the role of the real operation.
+    private List<OperationStatus.ClusterProgress> preview(
+            DecisionLoop fleet, List<ClusterId> clusters, Operation operation, boolean dryRun) {
+        Caller caller = callers.get();
+        UnaryOperator<OperationStatus.ClusterProgress> amend;
+        if (!operation.action().needsValidation()) {
+            amend = DryRunInspection.of(service, clusters, null)::amend;
+        } else if (!dryRun) {
+            amend = UnaryOperator.identity();
+        } else if (clusters.stream().allMatch(cluster -> caller.may(AccessRole.ADMIN, cluster))) {
+            amend = DryRunInspection.of(service, clusters, operation)::amend;
+        } else {
+            amend = plan -> new OperationStatus.ClusterProgress(
+                    plan.cluster(),
+                    plan.stage(),
+                    plan.message() + "; warning: the nodes validate a dry run only for an administrator");
+        }
+        return clusters.stream()
+                .map(cluster -> preview(fleet, cluster, operation))
+                .map(amend)
+                .toList();
     }
 
     private OperationStatus.ClusterProgress preview(DecisionLoop fleet, ClusterId cluster, Operation operation) {
@@ -228,6 +251,22 @@ public class OperationResource {
             @QueryParam("location") @Nullable String location,
             @QueryParam("host") @Nullable String host) {
         return describeEach(name, labels, location, host, service.policy()::describe);
+    }
+
+    @GET
+    @Path("/hba")
+    public Response access(
+            @QueryParam("name") @DefaultValue("*") String name,
+            @QueryParam("labels") @Nullable String labels,
+            @QueryParam("location") @Nullable String location,
+            @QueryParam("host") @Nullable String host) {
+        return describeEach(
+                name,
+                labels,
+                location,
+                host,
+                view -> new ClusterAccess(
+                        view.cluster(), view.policy().managedState().clientAccess()));
     }
 
     private Response describeEach(

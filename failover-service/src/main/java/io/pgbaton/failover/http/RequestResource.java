@@ -7,6 +7,7 @@ import io.pgbaton.contracts.report.Copying;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.RequestStatus;
 import io.pgbaton.failover.decide.request.Feasibility;
+import io.pgbaton.failover.decide.request.FreshFacts;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionTime;
 import io.pgbaton.failover.evidence.MonotonicTime;
@@ -91,12 +92,24 @@ public class RequestResource {
         return request.asked().dryRun() ? check(request, state.get()) : send(request);
     }
 
-    /// Answers a dry run without writing to Kafka.
-    private Response check(Request request, ClusterState state) {
+    /// Answers a dry run without sending the request to Kafka.
+    private Response check(Request request, ClusterState known) {
+        Optional<DryRunInspection> inspection = FreshFacts.areNeededFor(request.wish())
+                ? Optional.of(DryRunInspection.of(service, List.of(request.cluster()), null))
+                : Optional.empty();
+        ClusterState state =
+                inspection.flatMap(done -> done.state(request.cluster())).orElse(known);
         Instant at = request.asked().at();
         DecisionTime now = new DecisionTime(new MonotonicTime(System.nanoTime()), at);
         RequestStatus status = switch (service.policy().check(state, request.wish(), now)) {
-            case Feasibility.Possible(List<String> steps) -> status(request, RequestStatus.State.DONE, steps);
+            case Feasibility.Possible(List<String> steps) ->
+                status(
+                        request,
+                        RequestStatus.State.DONE,
+                        Stream.concat(
+                                        steps.stream(),
+                                        inspection.flatMap(done -> done.warning(request.cluster())).stream())
+                                .toList());
             case Feasibility.NotYet(var _, String missing) ->
                 status(request, RequestStatus.State.REFUSED, List.of(missing));
             case Feasibility.Refused(var _, String why) -> status(request, RequestStatus.State.REFUSED, List.of(why));

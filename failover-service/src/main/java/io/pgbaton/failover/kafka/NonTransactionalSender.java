@@ -1,6 +1,7 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Marker;
@@ -95,6 +96,13 @@ public final class NonTransactionalSender implements MarkerSender, AutoCloseable
         introductions.execute(() -> sendOrLog(
                 new ProducerRecord<>(Topic.REQUESTS.topicName(), keyOf(ClusterId.FLEET), JsonCodec.write(introduction)),
                 "this instance's introduction to the other failover services"));
+    }
+
+    /// Sends the inspection request of a dry run. It may block while Kafka is unavailable.
+    public void send(Decision.Inspect inspect) {
+        sendOrLog(
+                new ProducerRecord<>(Topic.DECISIONS.topicName(), keyOf(inspect.cluster()), JsonCodec.write(inspect)),
+                "an inspection request for " + inspect.cluster());
     }
 
     private void sendOrLog(ProducerRecord<byte[], byte[]> record, String description) {

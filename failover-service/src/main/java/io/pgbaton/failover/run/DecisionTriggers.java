@@ -72,6 +72,7 @@ final class DecisionTriggers {
                 && last.profile().equals(next.profile())
                 && Objects.equals(last.pooler(), next.pooler())
                 && Objects.equals(last.agent(), next.agent())
+                && Objects.equals(last.fitness(), next.fitness())
                 && Objects.equals(last.parameters(), next.parameters());
     }
 

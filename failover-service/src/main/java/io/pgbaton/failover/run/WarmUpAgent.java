@@ -109,6 +109,7 @@ final class WarmUpAgent {
     List<Report> read(Decision decision) {
         return switch (decision) {
             case Decision.ViewChanged changed -> enter(changed.view());
+            case Decision.Inspect _ -> List.of();
             case Decision.Claim own -> own.equals(claim) ? becomePrimary(own.term()) : List.of();
             case Decision.Freeze freeze ->
                 gone ? List.of() : answer(freeze.term()).stream().toList();

@@ -101,7 +101,7 @@ class RequestResourceTest {
     void rejectsRequestsBeforeCatchingUp() {
         assertError(resource.submit(cluster, REGISTER.formatted(false)), 503);
         assertError(resource.submit(cluster, REGISTER.formatted(true)), 503);
-        assertError(new ExplainResource(service).explanations(cluster), 503);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).explanations(cluster), 503);
     }
 
     @Test
@@ -126,9 +126,9 @@ class RequestResourceTest {
         }
         assertError(resource.submit("no such name!", REGISTER.formatted(false)), 400);
         assertError(resource.view("no such name!"), 400);
-        assertError(new ExplainResource(service).explanations("no such name!"), 400);
-        assertError(new ExplainResource(service).whatIf(cluster, "first"), 400);
-        assertError(new ExplainResource(service).whatIf(cluster, null), 400);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).explanations("no such name!"), 400);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).whatIf(cluster, "first"), 400);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).whatIf(cluster, null), 400);
         assertError(resource.status("x".repeat(65)), 400);
     }
 
@@ -137,8 +137,8 @@ class RequestResourceTest {
         start();
         assertError(resource.submit(cluster, REGISTER.formatted(false)), 404);
         assertError(resource.view(cluster), 404);
-        assertError(new ExplainResource(service).explanations(cluster), 404);
-        assertError(new ExplainResource(service).whatIf(cluster, "1"), 404);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).explanations(cluster), 404);
+        assertError(new ExplainResource(service, CurrentCaller.anonymous()).whatIf(cluster, "1"), 404);
         assertError(resource.status("unheard-of"), 404);
     }
 
@@ -163,7 +163,8 @@ class RequestResourceTest {
     void answersDryRunAndAcceptsRequest() {
         start();
         publishNodeReports();
-        assertThat(body(new ExplainResource(service).explanations(cluster))).isEqualTo("[]");
+        assertThat(body(new ExplainResource(service, CurrentCaller.anonymous()).explanations(cluster)))
+                .isEqualTo("[]");
         Response dry = resource.submit(cluster, REGISTER.formatted(true));
         assertThat(dry.getStatus()).isEqualTo(200);
         String dryRun = "{\"by\":\"alice\",\"dryRun\":true,\"wish\":%s}";

@@ -13,8 +13,11 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.ArchiveBacklog;
+import io.pgbaton.contracts.report.Defect;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -91,6 +94,15 @@ public final class ScriptedAgent {
     public List<String> pendingRestart = List.of();
     public boolean raises;
     public boolean lowers;
+
+    /// Whether it reports its [Fitness]. An inspection turns `defects` into `reportedDefects`.
+    public boolean inspects;
+    public List<Defect> defects = List.of();
+    public List<Defect> reportedDefects = List.of();
+
+    public @Nullable String stepProblem;
+    private String inspected = "none";
+
     /// Whether it executes promote commands.
     public boolean promotes = true;
     /// Still receives from the primary, so it responds with "alive" (rule F3).
@@ -182,7 +194,20 @@ public final class ScriptedAgent {
                                         view.members().stream()
                                                 .map(ClusterView.Member::node)
                                                 .toList(),
-                                        0)));
+                                        0),
+                        fitness()));
+    }
+
+    private @Nullable Fitness fitness() {
+        if (!inspects) {
+            return null;
+        }
+        List<Fitness.Answer> answers = new ArrayList<>(List.of(new Fitness.Answer(inspected, null)));
+        OperationTask task = view.policy().managedState().task();
+        if (task != null) {
+            answers.add(new Fitness.Answer(task.token(), task.work() == null ? rejection : stepProblem));
+        }
+        return new Fitness(reportedDefects, Map.of(), answers);
     }
 
     private @Nullable ParameterReport parameters() {
@@ -423,6 +448,11 @@ public final class ScriptedAgent {
         List<Report> reports = new ArrayList<>();
         switch (decision) {
             case Decision.ViewChanged _, Decision.Claim _ -> {}
+            case Decision.Inspect inspect -> {
+                inspected = inspect.token();
+                reportedDefects = defects;
+                describe().ifPresent(reports::add);
+            }
             case Decision.Freeze freeze -> answer(freeze).ifPresent(reports::add);
             case Decision.Promote promote when promote.node().equals(node) -> promote(promote);
             case Decision.Follow follow when follow.node().equals(node) -> follow(follow.upstream(), follow.term());

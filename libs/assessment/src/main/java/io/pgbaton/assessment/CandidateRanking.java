@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Ranks the nodes that promised (rule F5) by newest timeline, furthest LSN, least WAL to replay, priority, the old
-/// primary's location and lowest node ID.
+/// Ranks the nodes that promised (rule F5) by newest timeline, furthest LSN, fitness, least WAL to replay, priority,
+/// the old primary's location and lowest node ID.
 ///
 /// `knownEnd` is the furthest position that the old primary reported, if any. The nodes in `excluded` cannot be
 /// chosen, regardless of their position.
@@ -50,6 +50,7 @@ public record CandidateRanking(
                         (Candidate candidate) -> candidate.position().timeline(), Comparator.reverseOrder())
                 .thenComparing(Candidate::furthest, Comparator.reverseOrder())
                 .thenComparing(Candidate::reserve)
+                .thenComparing(Candidate::impact)
                 .thenComparing(ReplayBacklog::of)
                 .thenComparing(candidate -> candidate.profile().election().priority(), Comparator.reverseOrder())
                 .thenComparing(candidate -> !isAtLocation(candidate))
@@ -189,6 +190,9 @@ public record CandidateRanking(
         }
         if (candidate.reserve() && !winner.reserve()) {
             return "is not electable and has no additional WAL";
+        }
+        if (candidate.defect() != null && candidate.impact().compareTo(winner.impact()) > 0) {
+            return candidate.defect().cause();
         }
         if (ReplayBacklog.of(candidate).compareTo(ReplayBacklog.of(winner)) > 0) {
             return "would take longer to promote" + ReplayBacklog.describe(candidate);

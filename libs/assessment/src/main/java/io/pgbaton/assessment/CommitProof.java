@@ -34,19 +34,22 @@ public record CommitProof(List<ClusterPolicy.Synchronous> activeSets, List<Candi
     public Map<NodeId, Disqualification> excluded() {
         Map<NodeId, Disqualification> excluded = new HashMap<>();
         promised.stream()
-                .filter(candidate -> isMissing() || !hasAllCommits(candidate))
+                .filter(candidate -> excludesAtAnyPosition(candidate) || !hasAllCommits(candidate))
                 .forEach(candidate -> excluded.put(candidate.node(), Disqualification.NOT_SYNCHRONOUS));
         return excluded;
     }
 
-    /// Whether the candidate is in one of the sets, and at least as far as every member of every set, including those
+    /// Whether the proof is missing, or the candidate is in none of the sets.
+    public boolean excludesAtAnyPosition(Candidate candidate) {
+        return isMissing() || (!activeSets.isEmpty() && !isInAny(candidate.node()));
+    }
+
+    /// Whether the candidate is at least as far as every member of every set, including those
     /// that are disqualified. While the set changes, the furthest node may be in only one of them.
     private boolean hasAllCommits(Candidate candidate) {
         Optional<Candidate> furthest =
                 promised.stream().filter(other -> isInAny(other.node())).max(POSITION);
-        return (activeSets.isEmpty() || isInAny(candidate.node()))
-                && furthest.filter(other -> POSITION.compare(candidate, other) < 0)
-                        .isEmpty();
+        return furthest.filter(other -> POSITION.compare(candidate, other) < 0).isEmpty();
     }
 
     private boolean isInAny(NodeId node) {

@@ -1,5 +1,9 @@
 package io.pgbaton.assessment;
 
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.NodeId;
+import java.util.Optional;
+
 /// The reason why a node that promised cannot be chosen.
 public enum Disqualification {
     PRIORITY_ZERO,
@@ -18,5 +22,13 @@ public enum Disqualification {
     /// The node's agent reports that it is unable to promote its server.
     PROMOTION_BLOCKED,
     EVACUATED,
-    STANDBY_SITE
+    STANDBY_SITE;
+
+    /// Returns the operator's order that excludes a standby (rules P4, P5).
+    public static Optional<Disqualification> byOrders(ClusterView view, NodeId node, boolean switchesSite) {
+        if (view.isEvacuated(node)) {
+            return Optional.of(EVACUATED);
+        }
+        return view.isAtStandbySite(node) && !switchesSite ? Optional.of(STANDBY_SITE) : Optional.empty();
+    }
 }

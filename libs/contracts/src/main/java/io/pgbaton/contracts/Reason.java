@@ -76,7 +76,7 @@ public enum Reason {
     OPERATION_ADVANCED("an operation, such as a rolling restart, made progress"),
     REQUESTED_NODE_FAILED("the node that an operator selected could not be promoted"),
     NODE_STOPPING("the node's agent or host was shut down cleanly"),
-    RESTART_IN_PLACE("the cluster's policy restarts a failed primary in place"),
+    RESTART_IN_PLACE("a failed primary is restarted in place, by policy or because no standby is fit"),
     LEASE_EXPIRED("pgbaton stopped the server because it had no valid lease"),
     RESUMED_BY_PEERS(
             "the primary resumed with the consent of all other servers while the failover service was unavailable"),

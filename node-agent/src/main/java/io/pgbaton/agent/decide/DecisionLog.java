@@ -51,7 +51,7 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
             case Decision.ViewChanged changed -> isSuccessor(changed) ? withView(changed.view()) : ignore();
             case Decision.Freeze freeze -> isOpen(freeze) ? with(orders.with(freeze)) : ignore();
             // A claim changes no state. [#upholds] decides whether it is valid at this position.
-            case Decision.Claim _ -> this;
+            case Decision.Claim _, Decision.Inspect _ -> this;
             case Decision.NodeCommand command -> isCurrent(command) ? withCommand(command) : ignore();
         };
     }

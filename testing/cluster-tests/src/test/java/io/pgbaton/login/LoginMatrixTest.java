@@ -76,6 +76,7 @@ class LoginMatrixTest {
                             get("/api/v1/operations/x1", "LAAAAAA"),
                             get("/api/v1/parameters", "LAAAAAA"),
                             get("/api/v1/policies", "LAAAAAA"),
+                            get("/api/v1/hba", "LAAAAAA"),
                             post("/api/v1/operations", "LRAARAA"),
                             post("/api/v1/operations/x1/signals", "LRAARAA"),
                             get("/api/v1/credentials/trust", "AAAAAAA"),

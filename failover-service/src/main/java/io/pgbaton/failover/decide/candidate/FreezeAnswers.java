@@ -46,7 +46,8 @@ public record FreezeAnswers(
                         member.profile(),
                         position,
                         answer.map(FreezeAnswer::refused).isPresent(),
-                        isAnyLossAccepted(situation) && isReserve(situation, member)));
+                        isAnyLossAccepted(situation) && isReserve(situation, member),
+                        situation.fitness().worst(member.node()).orElse(null)));
         if (situation.view().isPrimary(member.node()) || !mayBeCandidate(situation, member, next)) {
             candidate
                     .filter(_ -> situation.view().isPrimary(member.node()) || wasPrimary(situation, node))

@@ -64,7 +64,7 @@ public final class ElectionChoice {
     }
 
     private void chooseBest() {
-        RankingResult ranking = rankings.ofStandbys(answers.promised());
+        RankingResult ranking = preferFitter(rankings.ofStandbys(answers.promised()));
         Optional<Candidate> chosen = ranking.chosen();
         boolean automatic = rankings.isAutomatic();
         boolean alone = old.isAlone(automatic);
@@ -104,6 +104,29 @@ public final class ElectionChoice {
             return;
         }
         handleNoCandidate(ranking);
+    }
+
+    /// A fitter standby wins with less WAL only if it must first copy all WAL of the old primary (rules F5a, P7).
+    private RankingResult preferFitter(RankingResult ranking) {
+        Candidate furthest = ranking.chosen().orElse(null);
+        if (furthest == null || furthest.defect() == null) {
+            return ranking;
+        }
+        RankingResult fitter = rankings.ofStandbys(answers.promised().stream()
+                .filter(other ->
+                        other.impact().compareTo(furthest.impact()) < 0 && !furthest.isOnNewerTimelineThan(other))
+                .toList());
+        if (fitter.chosen()
+                .flatMap(other -> WalTailSource.offer(situation, freezing, other, old.applies(rankings.isAutomatic())))
+                .filter(Decision.Tail::required)
+                .isEmpty()) {
+            return ranking;
+        }
+        List<Explanation.Weighed> evaluated = new ArrayList<>(fitter.evaluated());
+        String cause = furthest.defect().cause();
+        evaluated.add(new Explanation.Weighed(furthest.node(), furthest.name(), furthest.furthest(), false, cause));
+        return preferFitter(new RankingResult(
+                fitter.chosen(), fitter.reason(), fitter.summary() + "; " + furthest.name() + " " + cause, evaluated));
     }
 
     /// An administrator who accepts a loss gets the node with the most WAL, even if it is a failed candidate.

@@ -176,13 +176,8 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
         standbys.stream()
                 .map(Candidate::node)
                 .filter(node -> !node.equals(situation.lastWriter()))
-                .forEach(node -> {
-                    if (view.isEvacuated(node)) {
-                        excluded.put(node, Disqualification.EVACUATED);
-                    } else if (view.isAtStandbySite(node) && !switchesSite) {
-                        excluded.put(node, Disqualification.STANDBY_SITE);
-                    }
-                });
+                .forEach(node ->
+                        Disqualification.byOrders(view, node, switchesSite).ifPresent(why -> excluded.put(node, why)));
         standbys.stream()
                 .filter(standby -> standby.profile().election().priority() == 0)
                 .forEach(standby -> excluded.put(standby.node(), Disqualification.PRIORITY_ZERO));

@@ -36,8 +36,18 @@ record OldPrimaryPreference(Situation situation, Phase.Freezing freezing, Freeze
         boolean failedSwitchover = freezing.cause() == Reason.PROMOTION_TIMED_OUT && freezing.switchover() != null;
         return automatic
                 && (failedSwitchover
+                        || hasUnfitStandby()
                         || situation.rules().options().onServerCrash() == FailoverRules.OnServerCrash.RESTART)
                 && situation.synchronousSets().isEmpty();
+    }
+
+    /// A fitter standby may then be chosen with less WAL, so the old primary's tail must not be lost (rule P7).
+    private boolean hasUnfitStandby() {
+        return answers.promised().stream().anyMatch(standby -> standby.defect() != null)
+                && situation
+                        .fitness()
+                        .obstacleToStart(WalLoss.lastPrimary(situation))
+                        .isEmpty();
     }
 
     /// Whether the old primary's agent is reporting and its server is about to return.

@@ -7,6 +7,8 @@ import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -44,6 +46,24 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
             emitAndExplain(promotionEvent(EventKind.FAILOVER_PROMOTE, details, timeline));
         }
         PhaseTimes.reset(draft);
+    }
+
+    /// Stores the interruption of writes in a running drill. Call it before the view changes.
+    public void recordGap() {
+        OperationTask task = situation.managed().task();
+        OperationTask.Work work = task == null ? null : task.work();
+        if (task != null && work != null && task.operation().action() instanceof OperationAction.Drill) {
+            new PhaseTimes(situation)
+                    .total()
+                    .ifPresent(gap -> draft.setPolicy(situation
+                            .view()
+                            .policy()
+                            .with(situation
+                                    .managed()
+                                    .with(
+                                            task.with(work.withGap(gap.toMillis())),
+                                            situation.managed().control()))));
+        }
     }
 
     /// A registration whose first promotion failed is completed by an election, which has no earlier primary.

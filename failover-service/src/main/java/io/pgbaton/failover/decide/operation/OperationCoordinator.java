@@ -4,6 +4,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.contracts.operation.OperationTask;
+import io.pgbaton.failover.decide.request.FreshFacts;
 import io.pgbaton.failover.decide.request.OperationRequests;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseStatus;
@@ -42,6 +43,7 @@ public record OperationCoordinator(Situation situation, DecisionBuilder draft) {
             return;
         }
         if (invitation.isPresent()) {
+            draft.clear(FreshFacts.SENT);
             TaskRunner.write(
                     situation,
                     draft,

@@ -71,7 +71,19 @@ public final class OperationScope {
                         view -> locations.forEach(location -> checkStandbyLocation(view, new Place(location, null))));
                 yield selected;
             }
-            case OperationAction.Restart _, OperationAction.SetPolicy _ -> selected;
+            case OperationAction.RollbackAccess rollback ->
+                keep(
+                        selected,
+                        view -> managed(view).clientAccess().history().reversed().stream()
+                                .limit(1)
+                                .anyMatch(latest -> rollback.operation() == null
+                                        || latest.operation().equals(rollback.operation())),
+                        "has such a change as its latest revision");
+            case OperationAction.Restart _,
+                    OperationAction.Drill _,
+                    OperationAction.SetAccess _,
+                    OperationAction.RotatePasswords _,
+                    OperationAction.SetPolicy _ -> selected;
             case OperationAction.Unsupported _ ->
                 throw new IllegalArgumentException("The action has no \"type\" that this version supports");
         };

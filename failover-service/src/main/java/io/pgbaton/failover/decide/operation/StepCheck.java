@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 /// Evaluates the current step of a running task from the view and the nodes' reports.
 record StepCheck(TaskPlan plan, Work work) {
 
+    private static final String CHANGED = "the primary or the members changed during the operation";
+
     sealed interface Verdict {}
 
     /// The step can begin, with `node` as the standby to restart or as the next primary.
@@ -26,6 +28,9 @@ record StepCheck(TaskPlan plan, Work work) {
 
     record Failed(String why) implements Verdict {}
 
+    /// The check of a drill has failed. The drill still switches back.
+    record CheckFailed(String why) implements Verdict {}
+
     Verdict evaluate() {
         TaskReadiness checks = plan.checks();
         TaskStep step = work.steps().getFirst();
@@ -35,7 +40,7 @@ record StepCheck(TaskPlan plan, Work work) {
                     ? new Failed("the cluster is halted")
                     : new Waiting(unsettled.get());
         }
-        if (!plan.isRestart() && step.kind() == StepKind.SWITCHOVER) {
+        if (!plan.isRestart() && !plan.isDrill() && step.kind() == StepKind.SWITCHOVER) {
             return ofMove(step);
         }
         // The change itself may have caused the failover, and must then not reach more clusters.
@@ -45,11 +50,39 @@ record StepCheck(TaskPlan plan, Work work) {
                 .isPresent()) {
             return new Failed("the cluster failed over during the operation");
         }
+        if (step.kind().isForAgents()) {
+            return ofAgents();
+        }
+        if (plan.isDrill()) {
+            return ofDrill(step);
+        }
         return checks.parameterProblem()
                 .<Verdict>map(Failed::new)
                 .orElseGet(() -> step.kind() == StepKind.AWAIT_PARAMETERS
                         ? unless(checks.missingReport(), Complete::new)
                         : ofRestart(step));
+    }
+
+    private Verdict ofAgents() {
+        return plan.answers()
+                .problem()
+                .<Verdict>map(why -> plan.isDrill() ? new CheckFailed(why) : new Failed(why))
+                .orElseGet(() -> unless(plan.answers().missing(), Complete::new));
+    }
+
+    /// The check starts as soon as the new primary accepts writes. The drill ends when all standbys are back.
+    private Verdict ofDrill(TaskStep step) {
+        boolean back = step.kind() == StepKind.SWITCH_BACK;
+        if (view().member(step.node()).isEmpty() || (work.begun() == null && view().isPrimary(step.node()) == back)) {
+            return new Failed(CHANGED);
+        }
+        if (work.begun() == null) {
+            return begin(step);
+        }
+        if (view().isPrimary(step.node()) != back) {
+            return switchoverFailed();
+        }
+        return back ? unless(plan.checks().standbyProblem(), Complete::new) : new Complete();
     }
 
     /// A failover that moved the primary to a suitable place completes the step too.
@@ -64,7 +97,7 @@ record StepCheck(TaskPlan plan, Work work) {
         boolean moved = !view().isPrimary(work.primary());
         if (view().member(step.node()).isEmpty()
                 || (moved && (work.begun() == null || step.kind() != StepKind.SWITCHOVER))) {
-            return new Failed("the primary or the members changed during the operation");
+            return new Failed(CHANGED);
         }
         String start = plan.checks().serverStart(step.node());
         if (work.begun() == null) {

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.decide.request.RequestCheck;
+import io.pgbaton.failover.decide.request.SwitchoverCheck;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.Comparator;
 import java.util.List;
@@ -15,12 +16,34 @@ import java.util.Optional;
 /// Chooses the target of an operation's switchover.
 record SuccessorChoice(Situation situation, TaskReadiness checks) {
 
-    /// Returns the standbys that qualify if they are healthy, best first.
+    /// Returns the standbys that qualify if they are healthy, best first. Only an operation whose purpose is to move
+    /// the primary may lose logical slots, or promote a node with `failover = manual`.
     List<NodeId> candidates() {
+        return ranked().stream()
+                .filter(node -> mustMove() || drawback(node).isEmpty())
+                .toList();
+    }
+
+    private boolean mustMove() {
+        OperationAction action = checks.operation().action();
+        return action instanceof OperationAction.Evacuate || action instanceof OperationAction.SwitchSite;
+    }
+
+    private Optional<String> drawback(NodeId node) {
+        return checks.member(node).profile().election().automatic()
+                ? situation.fitness().lostSlots(node)
+                : Optional.of(situation.name(node) + " has failover=manual");
+    }
+
+    /// Explains why there is no candidate although there are standbys.
+    Optional<String> whyNone() {
+        return ranked().stream().findFirst().filter(_ -> candidates().isEmpty()).flatMap(this::drawback);
+    }
+
+    private List<NodeId> ranked() {
         ClusterView view = situation.view();
         OperationAction action = checks.operation().action();
-        String location =
-                checks.member(situation.primary()).profile().election().location();
+
         return checks.servers()
                 .filter(node -> !view.isPrimary(node) && !view.isEvacuated(node))
                 .filter(node -> view.isAtStandbySite(node) == (action instanceof OperationAction.SwitchSite))
@@ -30,31 +53,56 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
                 .filter(member ->
                         !(action instanceof OperationAction.Evacuate(Place place) && place.contains(member.profile())))
                 .sorted(Comparator.comparing((ClusterView.Member member) ->
-                                !member.profile().election().automatic())
-                        .thenComparing(member -> -member.profile().election().priority())
-                        .thenComparing(member ->
-                                !member.profile().election().location().equals(location))
-                        .thenComparing(ClusterView.Member::node))
+                                situation.fitness().lostSlots(member.node()).isPresent())
+                        .thenComparing(SwitchoverCheck.preference(situation)))
                 .map(ClusterView.Member::node)
                 .toList();
     }
 
+    /// Returns the standby that the plan names. It may not be electable or synchronous yet.
+    Optional<NodeId> planned() {
+        return candidates().stream()
+                .filter(node -> obstacleInAdvance(node).isEmpty())
+                .filter(node -> situation.synchronousSets().isEmpty()
+                        || situation.synchronousRule().allows(situation.view(), situation.primary(), node))
+                .findFirst()
+                .or(() -> candidates().stream().findFirst());
+    }
+
     Optional<NodeId> best() {
-        return candidates().stream().filter(node -> objection(node).isEmpty()).findFirst();
+        return planned().filter(node -> objection(node, false).isEmpty());
+    }
+
+    Optional<String> obstacleInAdvance(NodeId node) {
+        return checks.standbyProblem(node)
+                .or(() -> new SwitchoverCheck(situation, new Request.Switchover(node), isRolling())
+                        .obstacleInAdvance(node))
+                .map(SuccessorChoice::withoutForce);
+    }
+
+    private boolean isRolling() {
+        return checks.operation().action() instanceof OperationAction.Restart;
+    }
+
+    /// The former primary served the clients a moment ago, so it is not compared with its successor.
+    Optional<String> obstacleToReturn(NodeId node) {
+        return checks.standbyProblem(node)
+                .or(() -> situation.fitness().lostSlots(node))
+                .or(() -> objection(node, true));
     }
 
     Optional<String> obstacle() {
         return best().isPresent()
                 ? Optional.empty()
-                : candidates().stream()
-                        .findFirst()
-                        .flatMap(this::objection)
+                : planned()
+                        .flatMap(node -> objection(node, false))
+                        .or(this::whyNone)
                         .or(() -> Optional.of("no standby can take over from " + situation.primaryName()));
     }
 
     /// An election consults every synchronous set that may be active, including one from before the last promotion.
-    private Optional<String> objection(NodeId node) {
-        return refusal(new Request.Switchover(node))
+    private Optional<String> objection(NodeId node, boolean force) {
+        return refusal(new Request.Switchover(node, force, null))
                 .or(() -> situation.synchronousSets().stream()
                                 .allMatch(set -> set.has(node) && !set.has(situation.primary()))
                         ? Optional.empty()
@@ -63,11 +111,15 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
 
     /// Applies the checks of an operator's request, except that an operation cannot be forced.
     Optional<String> refusal(Request.Wish wish) {
-        Optional<String> refusal = switch (new RequestCheck(situation).check(wish)) {
+        Optional<String> refusal = switch (new RequestCheck(situation, isRolling()).check(wish)) {
             case Feasibility.Possible _ -> Optional.empty();
             case Feasibility.NotYet(var _, String why) -> Optional.of(why);
             case Feasibility.Refused(var _, String why) -> Optional.of(why);
         };
-        return refusal.map(why -> why.replaceFirst("; use --force.*", ""));
+        return refusal.map(SuccessorChoice::withoutForce);
+    }
+
+    private static String withoutForce(String why) {
+        return why.replaceFirst("; use --force.*", "");
     }
 }

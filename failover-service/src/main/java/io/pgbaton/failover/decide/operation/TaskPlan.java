@@ -2,6 +2,7 @@ package io.pgbaton.failover.decide.operation;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.operation.ClientAccess;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.Operation;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The steps that an operation needs in a cluster's current state.
 public record TaskPlan(Situation situation, Operation operation) {
@@ -36,19 +38,41 @@ public record TaskPlan(Situation situation, Operation operation) {
         return new SuccessorChoice(situation, checks());
     }
 
+    AgentAnswers answers() {
+        return new AgentAnswers(checks());
+    }
+
+    boolean isDrill() {
+        return operation.action() instanceof OperationAction.Drill;
+    }
+
     boolean isRestart() {
         return operation.action() instanceof OperationAction.Restart;
     }
 
     List<TaskStep> steps() {
-        if (operation.action() instanceof OperationAction.Restart restart) {
-            return restartSteps(node -> !Boolean.TRUE.equals(restart.pending())
-                    || !checks().pendingRestart(node).isEmpty());
-        }
-        if (operation.action().changesParameters()) {
-            return List.of(new TaskStep(StepKind.AWAIT_PARAMETERS, situation.primary()));
-        }
-        return isPrimaryMisplaced() ? List.of(new TaskStep(StepKind.SWITCHOVER, situation.primary())) : List.of();
+        return switch (operation.action()) {
+            case OperationAction.Restart restart ->
+                restartSteps(node -> !Boolean.TRUE.equals(restart.pending())
+                        || !checks().pendingRestart(node).isEmpty());
+            case OperationAction.Configure _, OperationAction.Rollback _ -> onPrimary(StepKind.AWAIT_PARAMETERS);
+            case OperationAction.SetAccess _, OperationAction.RollbackAccess _ -> onPrimary(StepKind.APPLY_ACCESS);
+            case OperationAction.RotatePasswords _ ->
+                onPrimary(StepKind.STORE_PASSWORD, StepKind.CHANGE_PASSWORD, StepKind.USE_PASSWORD);
+            case OperationAction.Drill _ -> onPrimary(StepKind.SWITCHOVER, StepKind.DRILL_CHECK, StepKind.SWITCH_BACK);
+            default -> isPrimaryMisplaced() ? onPrimary(StepKind.SWITCHOVER) : List.of();
+        };
+    }
+
+    private List<TaskStep> onPrimary(StepKind... kinds) {
+        return Stream.of(kinds)
+                .map(kind -> new TaskStep(kind, situation.primary()))
+                .toList();
+    }
+
+    boolean stopsServer() {
+        return situation.view().primary().isPresent()
+                && (isRestart() || steps().stream().anyMatch(step -> step.kind().stopsServer()));
     }
 
     boolean isPrimaryMisplaced() {
@@ -121,9 +145,37 @@ public record TaskPlan(Situation situation, Operation operation) {
                 checks.primaryProblem().or(checks::synchronousShortage).or(this::stepObstacle);
             case OperationAction.SetPolicy change ->
                 checks.primaryProblem().or(new PolicyChangeCheck(situation, change)::rejection);
+            case OperationAction.SetAccess _, OperationAction.RollbackAccess _, OperationAction.RotatePasswords _ ->
+                checks.primaryProblem()
+                        .or(checks::rejection)
+                        .or(answers()::problem)
+                        .or(answers()::missing);
+            case OperationAction.Drill _ -> checks.primaryProblem().or(this::drillObstacle);
             case OperationAction.Restore _ -> Optional.empty();
             case OperationAction.Unsupported _ -> Optional.of("this version does not support the action");
         };
+    }
+
+    /// A drill is optional, so it must do no harm and must be able to return.
+    private Optional<String> drillObstacle() {
+        NodeId primary = situation.primary();
+        if (situation.view().isEvacuated(primary)
+                || checks().member(primary).profile().election().priority() == 0) {
+            return Optional.of(
+                    situation.primaryName() + " is evacuated or has priority 0, so the drill could not switch back");
+        }
+        return checks().standbyProblem()
+                .or(() -> checks().servers()
+                        .filter(node -> situation.of(node).fitness().isEmpty())
+                        .findFirst()
+                        .map(node -> "the agent of " + situation.name(node) + " is too old for a drill"))
+                .or(() -> situation
+                        .fitness()
+                        .emptiedTables()
+                        .map(why -> why + " by a switchover; use `pgbaton standby switchover` to accept that"))
+                .or(() -> situation.fitness().obstacleToRestart(primary))
+                .or(() -> situation.fitness().stalledBy(primary))
+                .or(() -> obstacleTo(steps().getFirst()));
     }
 
     private Optional<String> stepObstacle() {
@@ -133,17 +185,25 @@ public record TaskPlan(Situation situation, Operation operation) {
                     .or(() -> new StandbySite(situation)
                             .leader()
                             .map(checks()::standbyProblem)
-                            .orElse(Optional.of("the standby site has no leader")));
+                            .orElse(Optional.of("the standby site has no leader")))
+                    .or(() -> successors().planned().flatMap(successors()::obstacleInAdvance));
         }
-        return steps().stream().flatMap(step -> obstacleTo(step).stream()).findFirst();
+        // A standby that waits for a higher limit can take over only after its own step.
+        boolean repairs = isRestart() && checks().servers().anyMatch(checks()::awaitsHigherLimit);
+        return steps().stream()
+                .filter(step -> !repairs || step.kind() != StepKind.SWITCHOVER)
+                .flatMap(step -> obstacleTo(step).stream())
+                .findFirst();
     }
 
     Optional<String> obstacleTo(TaskStep step) {
         return checks().pause()
                 .or(() -> isRestart() ? checks().standbyProblem().or(checks()::missingReport) : Optional.empty())
-                .or(() -> step.kind() == StepKind.SWITCHOVER
-                        ? successors().obstacle()
-                        : successors().refusal(new Request.ServeNode(step.node(), ServiceAction.RESTART)));
+                .or(() -> switch (step.kind()) {
+                    case SWITCHOVER -> successors().obstacle();
+                    case SWITCH_BACK -> successors().obstacleToReturn(step.node());
+                    default -> successors().refusal(new Request.ServeNode(step.node(), ServiceAction.RESTART));
+                });
     }
 
     String describe(TaskStep step) {
@@ -152,8 +212,31 @@ public record TaskPlan(Situation situation, Operation operation) {
             case AWAIT_PARAMETERS -> "apply the parameters";
             case RESTART_STANDBY ->
                 "restart standby " + name + (blocksCommits(step.node()) ? ", which blocks synchronous commits" : "");
-            case RESTART_PRIMARY -> "restart primary " + name + " in place";
-            case SWITCHOVER -> "switch over from " + name + (isRestart() ? " and restart it" : "");
+            case RESTART_PRIMARY ->
+                "restart primary " + name + " in place"
+                        + successors().whyNone().map(why -> ", because " + why).orElse("");
+            case SWITCHOVER ->
+                "switch over from " + name
+                        + successors()
+                                .planned()
+                                .map(node -> " to " + situation.name(node))
+                                .orElse("") + (isRestart() ? " and restart " + name : "");
+            case SWITCH_BACK -> "switch back to " + name;
+            case DRILL_CHECK -> "run drill_check_command on the new primary, if it has one";
+            case APPLY_ACCESS -> "apply the rules";
+            case STORE_PASSWORD -> "store a new password on every node";
+            case CHANGE_PASSWORD -> "change the roles on the primary";
+            case USE_PASSWORD -> "update the password files";
+        };
+    }
+
+    private Stream<String> warnings(TaskStep step) {
+        Stream<String> tables = situation.fitness().emptiedTables().stream();
+        return switch (step.kind()) {
+            case SWITCHOVER ->
+                Stream.concat(successors().planned().stream().flatMap(situation.fitness()::warnings), tables);
+            case RESTART_PRIMARY -> tables;
+            default -> Stream.empty();
         };
     }
 
@@ -171,6 +254,12 @@ public record TaskPlan(Situation situation, Operation operation) {
         if (operation.action() instanceof OperationAction.SetPolicy) {
             return "the policy is stored";
         }
+        if (operation.action().changesAccess()) {
+            return "revision " + situation.managed().clientAccess().revision() + " is applied";
+        }
+        if (operation.action() instanceof OperationAction.RotatePasswords) {
+            return "the agents use the new password";
+        }
         String pending = checks().runningServers()
                 .flatMap(node -> checks().pendingRestart(node).stream())
                 .distinct()
@@ -187,14 +276,22 @@ public record TaskPlan(Situation situation, Operation operation) {
         ClusterId cluster = situation.view().cluster();
         List<String> lines =
                 new ArrayList<>(differences().stream().map(Object::toString).toList());
+        ClientAccess access = situation.managed().clientAccess();
+        lines.addAll(access.rules().differencesTo(access.after(operation)));
         Optional<String> obstacle = informed ? obstacle() : Optional.empty();
         if (isRestart() && !informed) {
             lines.add(operation.action().describe());
         } else if (obstacle.isEmpty() && isUnnecessary()) {
             return new OperationStatus.ClusterProgress(cluster, Stage.SKIPPED, NOTHING_TO_DO);
+        } else if (lines.isEmpty() && operation.action().changesAccess()) {
+            lines.add("the rules are unchanged");
         } else if (lines.isEmpty()) {
             lines.addAll(isRestart() ? List.of() : List.of(operation.action().describe()));
             steps().forEach(step -> lines.add(describe(step)));
+            steps().stream()
+                    .filter(_ -> obstacle.isEmpty())
+                    .flatMap(this::warnings)
+                    .forEach(warning -> lines.add("warning: " + warning));
         }
 
         obstacle.ifPresent(why -> lines.add("not ready: " + why));

@@ -7,6 +7,7 @@ import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.operation.Place;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
@@ -78,31 +79,60 @@ record TaskReadiness(Situation situation, Operation operation) {
         };
     }
 
-    /// In strict mode, commits would still wait for an evacuated standby that no other can replace.
+    /// In strict mode, commits would still wait for an excluded standby that no other can replace.
     Optional<String> synchronousShortage() {
         SynchronousRules.Rule rule = situation.synchronousRule();
         if (rule.mode() != SynchronousRules.Mode.STRICT
-                || !(operation.action() instanceof OperationAction.Evacuate(Place place))) {
+                || operation.action().equals(new OperationAction.DefineSite(List.of()))) {
             return Optional.empty();
         }
         long remaining = servers()
                 .map(this::member)
-                .filter(ClusterView.Member::electable)
-                .map(ClusterView.Member::profile)
-                .filter(profile -> profile.election().priority() > 0 && !place.contains(profile))
+                .filter(member -> member.profile().election().priority() > 0 && remainsElectable(member))
                 .count();
         return remaining > rule.standbys()
                 ? Optional.empty()
                 : Optional.of("too few standbys would remain for strict synchronous replication");
     }
 
+    private boolean remainsElectable(ClusterView.Member member) {
+        String location = member.profile().election().location();
+        boolean available = member.electable()
+                || (situation.view().isAtStandbySite(member.node())
+                        && !situation.view().isEvacuated(member.node())
+                        && standbyProblem(member.node()).isEmpty());
+        return switch (operation.action()) {
+            case OperationAction.Evacuate(Place place) -> member.electable() && !place.contains(member.profile());
+            case OperationAction.DefineSite(List<String> remote) ->
+                available && remote.stream().noneMatch(location::equalsIgnoreCase);
+            case OperationAction.SwitchSite(String target) ->
+                available && !situation.managed().separates(target, location);
+            default -> member.electable();
+        };
+    }
+
+    /// Whether replay has stopped at a limit that a restart raises.
+    boolean awaitsHigherLimit(NodeId node) {
+        return situation.isReporting(node)
+                && pendingRestart(node).stream()
+                        .filter(Fitness.LIMITS::contains)
+                        .anyMatch(limit -> situation
+                                .of(node)
+                                .heartbeat()
+                                .map(last -> last.server().replication())
+                                .map(Heartbeat.Replication::replayBlockedBy)
+                                .filter(cause -> cause.contains(limit))
+                                .isPresent());
+    }
+
     Optional<String> pause() {
         return situation.view().policy().paused().map(pause -> pause.by() + " has paused automatic failover");
     }
 
+    /// Ignores the standbys that need their restart to catch up.
     Optional<String> standbyProblem() {
         return servers()
-                .filter(node -> !situation.view().isPrimary(node))
+                .filter(node -> !situation.view().isPrimary(node) && !awaitsHigherLimit(node))
                 .flatMap(node -> standbyProblem(node).stream())
                 .findFirst();
     }
@@ -164,6 +194,7 @@ record TaskReadiness(Situation situation, Operation operation) {
     Optional<String> rejection() {
         try {
             situation.managed().parameters().after(operation);
+            situation.managed().clientAccess().after(operation);
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
@@ -17,6 +18,7 @@ import io.pgbaton.contracts.operation.OperationTask.TaskStep;
 import io.pgbaton.contracts.operation.OperationTask.Work;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.contracts.text.PrintableText;
+import io.pgbaton.failover.decide.request.FreshFacts;
 import io.pgbaton.failover.decide.request.SwitchoverStart;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -63,10 +65,10 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
                     .ifPresentOrElse(why -> store(Stage.REJECTED, why, null), () -> store(Stage.WAITING, "", null));
             return;
         }
-        Optional<String> rejection = checks().rejection();
+        Optional<String> rejection = checks().rejection().or(plan().answers()::problem);
         if (rejection.isPresent()) {
             store(Stage.REJECTED, rejection.get(), null);
-        } else if (checks().missingReport().isEmpty()
+        } else if (checks().missingReport().or(plan().answers()::missing).isEmpty()
                 || draft.hasWaited(Milestone.Kind.TASK_WAITING, READINESS_TIMEOUT)) {
             store(Stage.WAITING, "", null);
         }
@@ -85,7 +87,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             stopTimer();
         } else if (situation.view().wasRemoved()) {
             store(Stage.SKIPPED, "the cluster was removed", null);
-        } else {
+        } else if (!plan().stopsServer() || !FreshFacts.arePending(situation, draft)) {
             plan().obstacle().ifPresentOrElse(why -> await("not ready: " + why, READINESS_TIMEOUT), this::begin);
         }
     }
@@ -123,13 +125,17 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             stopTimer();
             return;
         }
+        if (work.begun() == null
+                && work.steps().getFirst().kind().stopsServer()
+                && FreshFacts.arePending(situation, draft)) {
+            return;
+        }
         switch (new StepCheck(plan(), work).evaluate()) {
+            case StepCheck.CheckFailed(String why) ->
+                continueWith(situation.managed(), work.withFailure(why).next());
             case StepCheck.Failed(String why) -> fail(why);
             case StepCheck.Ready(NodeId node) -> execute(work, node);
-            case StepCheck.Complete _ ->
-                continueWith(
-                        situation.managed(),
-                        new Work(work.steps().subList(1, work.steps().size()), work.primary(), work.term(), null));
+            case StepCheck.Complete _ -> continueWith(situation.managed(), work.next());
             case StepCheck.Waiting(String why) -> awaitStep(work, task.message() + " timed out: " + why);
             case StepCheck.NotRestarted(NodeId node) -> {
                 await(situation.name(node) + " did not restart; see its agent's log", STEP_TIMEOUT);
@@ -146,7 +152,8 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         store(
                 Stage.RUNNING,
                 task.message(),
-                new Work(work.steps(), work.primary(), situation.view().term(), checks().serverStart(step.node())));
+                work.begin(situation.primary(), situation.view().term(), checks().serverStart(step.node())));
+        draft.clear(FreshFacts.SENT);
         if (step.kind() == StepKind.RESTART_STANDBY) {
             restartStandby(target);
         } else {
@@ -170,18 +177,34 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
     }
 
     private void continueWith(ManagedState state, Work work) {
-        if (work.steps().isEmpty()) {
-            String result = plan().result();
-            store(state, Stage.DONE, result, null);
-            draft.emit(event(EventKind.OPERATION_APPLIED, "completed: " + result));
-        } else {
+        if (!work.steps().isEmpty()) {
             store(state, Stage.RUNNING, plan().describe(work.steps().getFirst()), work);
+        } else if (work.failure() != null) {
+            fail(work.failure());
+        } else if (plan().isDrill()) {
+            completeDrill(state, situation.name(work.primary()), work.gapMillis());
+        } else {
+            complete(state, plan().result());
         }
+    }
+
+    private void completeDrill(ManagedState state, String standby, @Nullable Long gap) {
+        complete(
+                state.withDrill(new DrillResult(situation.now().instant(), standby, gap)),
+                "switched over to " + standby + " and back"
+                        + (gap == null ? "" : "; writes paused for up to " + gap + " ms"));
+    }
+
+    private void complete(ManagedState state, String result) {
+        store(state, Stage.DONE, result, null);
+        draft.emit(event(EventKind.OPERATION_APPLIED, "completed: " + result));
     }
 
     /// The timeout of a step that has begun counts only the time without progress.
     private void awaitStep(Work work, String failure) {
-        if (work.begun() == null) {
+        StepKind kind = work.steps().getFirst().kind();
+        // These steps of a drill wait for the user's command and for a rejoin.
+        if (work.begun() == null && kind != StepKind.DRILL_CHECK && kind != StepKind.SWITCH_BACK) {
             await(failure, NEXT_STEP_TIMEOUT);
         } else if (checks().isServerProgressing()
                 || (checks().isStandbyCatchingUp()

@@ -10,7 +10,9 @@ import io.pgbaton.contracts.decision.StandingOrders;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
@@ -26,7 +28,9 @@ import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the requests that start or end a cluster's history: registering its primary, registering it again after a
@@ -46,8 +50,8 @@ record LifecycleRequests(Situation situation) {
     Feasibility checkServer(NodeId id) {
         String name = situation.name(id);
         return switch (situation.of(id).lastHeartbeat().orElseThrow().condition()) {
-            case WRITABLE -> plan(List.of("adopt " + name + ", which is already writable, as the first primary"));
-            case STREAMING, DETACHED -> plan(List.of("promote " + name + " as the first primary"));
+            case WRITABLE -> plan(id, List.of("adopt " + name + ", which is already writable, as the first primary"));
+            case STREAMING, DETACHED -> plan(id, List.of("promote " + name + " as the first primary"));
             case BUSY -> Feasibility.notYet("the server of " + name + " is starting");
             case DOWN -> Feasibility.notYet("the server of " + name + " is not running");
             case EMPTY -> Feasibility.refused(name + " has an empty data directory; run initdb first");
@@ -60,7 +64,11 @@ record LifecycleRequests(Situation situation) {
         if (!isRegistered()) {
             return checkRegister(id);
         }
-        return checkAgent(id).or(() -> checkStopped(wish.confirmsStopped())).orElseGet(() -> checkReplaced(id));
+        return checkAgent(id)
+                .or(() -> checkStopped(wish.confirmsStopped()))
+                .or(() -> checkCannotResume(wish.confirmsStopped())
+                        .filter(_ -> !situation.view().isPrimary(id)))
+                .orElseGet(() -> checkReplaced(id));
     }
 
     private Feasibility checkReplaced(NodeId id) {
@@ -79,17 +87,36 @@ record LifecycleRequests(Situation situation) {
             steps.add("promote " + name + " at its recovery target under term " + situation.nextTerm());
             steps.add("rewind or clone the standbys, which discards all later transactions");
         }
-        return plan(steps);
+        return plan(id, steps);
     }
 
-    private Feasibility plan(List<String> registration) {
+    private Feasibility plan(NodeId id, List<String> registration) {
         List<String> steps = new ArrayList<>(registration);
+        Set<String> managed = situation.managed().parameters().values().keySet();
+        if (!managed.isEmpty()) {
+            steps.add((inheritedBy(id).parameters().values().isEmpty()
+                            ? "warning: the new data keeps its own values of these parameters, which are no longer managed: "
+                            : "keep managing these parameters, and revert local changes to them: ")
+                    + String.join(", ", managed));
+        }
         if (SynchronousSet.isStrict(situation)) {
             steps.add("warning: in strict synchronous mode, commits block until enough standbys are streaming");
         } else if (isSynchronous()) {
             steps.add("warning: commits do not wait for a synchronous standby until one is streaming");
         }
         return new Feasibility.Possible(steps);
+    }
+
+    /// A managed `archive_command` would make another database system write to the old archive. After a removal,
+    /// another system is a new cluster that only reuses the name.
+    private ManagedState inheritedBy(NodeId id) {
+        ManagedState managed = situation.managed();
+        if (situation.view().wasRemoved()
+                && !Objects.equals(
+                        managed.removedSystem(), situation.of(id).systemId().orElse(null))) {
+            return ManagedState.NONE.with(managed.task(), managed.control());
+        }
+        return hasNewSystemId(id) ? managed.withParameters(ClusterParameters.NONE) : managed.withRemovedSystem(null);
     }
 
     private boolean isSynchronous() {
@@ -106,10 +133,13 @@ record LifecycleRequests(Situation situation) {
             return Feasibility.refused("the cluster is not registered");
         }
         return checkStopped(wish.confirmsStopped())
+                .or(() -> checkCannotResume(wish.confirmsStopped()))
                 .filter(_ -> situation.view().policy().detached() == null)
-                .orElse(Feasibility.possible(
-                        "unregister all nodes and remove the cluster from the fleet",
-                        "keep its data directories, events and history"));
+                .orElse(
+                        Feasibility.possible(
+                                "unregister all nodes and remove the cluster from the fleet",
+                                "keep its data directories, events and history",
+                                "keep its managed parameters, client access, policy and sites for a registration of the same data"));
     }
 
     private boolean isRegistered() {
@@ -143,7 +173,12 @@ record LifecycleRequests(Situation situation) {
         }
         return node.trouble()
                 .filter(Reason.RESTORE_IN_PROGRESS::equals)
-                .map(_ -> Feasibility.notYet(situation.name(id) + " has not reached its recovery target yet"));
+                .map(_ -> Feasibility.notYet(situation.name(id) + " has not reached its recovery target yet"
+                        + Optional.ofNullable(node.description())
+                                .map(NodeDescribed::condition)
+                                .map(NodeDescribed.Condition::details)
+                                .map(details -> ": " + details)
+                                .orElse("")));
     }
 
     /// No election follows, so no promise ends the peer route. The lease must have been released, or the operator
@@ -175,6 +210,22 @@ record LifecycleRequests(Situation situation) {
                         : Feasibility.notYet("the lease of primary " + primary + " has not ended yet"));
     }
 
+    /// A primary that knows no other server needs no consent to resume after its release (rule T1).
+    Optional<Feasibility> checkCannotResume(boolean confirmed) {
+        NodeId primary = situation.primary();
+        return situation
+                .of(primary)
+                .agent()
+                .filter(agent -> !agent.stopping() && (!confirmed || situation.isReporting(primary)))
+                .filter(agent -> agent.storedMembers().stream()
+                        .noneMatch(node -> !node.equals(primary) && situation.isServer(node)))
+                .map(
+                        _ -> new Feasibility.NotYet(
+                                Reason.PRIMARY_MAY_BE_RUNNING,
+                                "primary " + situation.primaryName()
+                                        + " can resume without any other node; stop its agent, or add --unreachable-stopped if it is already stopped"));
+    }
+
     private Optional<NodeId> streamingStandby() {
         return situation.view().members().stream()
                 .map(ClusterView.Member::node)
@@ -203,7 +254,7 @@ record LifecycleRequests(Situation situation) {
                         new SynchronousSet(situation, draft).atRegistration(id),
                         null,
                         policy.standingOrders().register(id).start(id))
-                .with(situation.managed())
+                .with(inheritedBy(id))
                 .with(situation.defaults().published())
                 .with(LeaseTermsUpdate.atRegistration(situation.rules())));
         draft.change(
@@ -241,8 +292,9 @@ record LifecycleRequests(Situation situation) {
         situation.orders().plannedSwitchover().ifPresent(plan -> PlannedSwitchover.emitFailure(draft, plan, details));
         draft.setPolicy(ClusterPolicy.NONE
                 .with(emptiedSet())
-                .with(ManagedState.NONE.with(
-                        situation.managed().task(), situation.managed().control()))
+                .with(situation
+                        .managed()
+                        .withRemovedSystem(situation.view().reign().systemId()))
                 .with(new StandingOrders(List.of(), situation.orders().resting(), List.of(), null, Map.of())));
         List<ClusterView.Opened> opened = situation.view().reign().opened();
         draft.change(

@@ -67,7 +67,7 @@ public final class PlannedSwitchover {
                 .orders()
                 .plannedSwitchover()
                 .filter(planned -> !situation.now().instant().isBefore(planned.at()));
-        if (due.isEmpty()) {
+        if (due.isEmpty() || FreshFacts.arePending(situation, draft)) {
             return;
         }
         StandingOrders.Planned planned = due.get();
@@ -101,7 +101,7 @@ public final class PlannedSwitchover {
         SwitchoverStart.begin(
                 situation,
                 draft,
-                new Phase.Switchover(planned.request(), planned.wish().to()));
+                new Phase.Switchover(planned.request(), new SwitchoverCheck(situation, planned.wish()).target()));
         draft.emit(EventDraft.of(
                         EventKind.REQUEST_STEP,
                         "Starting the switchover that " + planned.by() + " planned for " + planned.at())

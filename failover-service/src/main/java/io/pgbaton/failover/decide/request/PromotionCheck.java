@@ -33,6 +33,10 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
         return checkPhase()
                 .or(this::checkTarget)
                 .or(() -> checkLease(stopConfirmed))
+                .or(() -> new LifecycleRequests(situation)
+                        .checkCannotResume(stopConfirmed)
+                        .filter(_ -> !situation.primary().equals(to)
+                                && standbys().findAny().isPresent()))
                 .orElseGet(() -> plan("promote " + target() + ", even if acknowledged commits are lost"));
     }
 
@@ -187,6 +191,10 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
     private Feasibility plan(String promotion) {
         List<String> steps = new ArrayList<>(List.of(promotion));
         NodeId requested = to;
+        standbys()
+                .filter(node -> requested == null || node.equals(requested))
+                .flatMap(situation.fitness()::warnings)
+                .forEach(warning -> steps.add("warning: " + warning));
         if (requested != null) {
             standbys()
                     .flatMap(other -> lead(other, requested).stream())

@@ -10,7 +10,13 @@ import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Optional;
 
 /// Checks the preconditions of a request and describes what it would do.
-public record RequestCheck(Situation situation) {
+///
+/// @param rolling whether the request is a step of a rolling restart, which orders the changes of limits itself
+public record RequestCheck(Situation situation, boolean rolling) {
+
+    public RequestCheck(Situation situation) {
+        this(situation, false);
+    }
 
     public Feasibility check(Request.Wish wish) {
         if (situation.view().version() == 0
@@ -26,12 +32,12 @@ public record RequestCheck(Situation situation) {
             case Request.RegisterPrimary(NodeId node) -> new LifecycleRequests(situation).checkRegister(node);
             case Request.ReregisterPrimary again -> new LifecycleRequests(situation).checkReregister(again);
             case Request.RemoveCluster remove -> new LifecycleRequests(situation).checkRemove(remove);
-            case Request.Switchover switchover -> new SwitchoverCheck(situation, switchover).check();
+            case Request.Switchover switchover -> new SwitchoverCheck(situation, switchover, rolling).check();
             case Request.CancelSwitchover _ -> PlannedSwitchover.checkCancel(situation);
             case Request.RegisterNode(NodeId node) -> new MembershipRequests(situation).register(node);
             case Request.UnregisterNode unregister -> new MembershipRequests(situation).unregister(unregister);
             case Request.FollowUpstream follow -> new MembershipRequests(situation).follow(follow);
-            case Request.ServeNode serve -> new ServerActionRequests(situation).check(serve);
+            case Request.ServeNode serve -> new ServerActionRequests(situation).check(serve, rolling);
             case Request.PromoteStandby(NodeId to) -> new PromotionCheck(situation, to).promote();
             case Request.CloneStandby clone ->
                 checkPrimary().orElseGet(() -> new CloneRequests(situation).check(clone));

@@ -81,6 +81,10 @@ public final class RequestDispatcher {
             refuse(request, reason, "the primary has changed since the request was sent");
             return;
         }
+        if (FreshFacts.areNeededFor(request.wish())
+                && FreshFacts.arePending(situation, draft, sent -> sent.compareTo(pending.since()) >= 0)) {
+            return;
+        }
         switch (new RequestCheck(situation).check(request.wish())) {
             case Feasibility.Possible(List<String> steps) -> accept(request, steps);
             case Feasibility.Refused(Reason reason, String why) -> refuse(request, reason, why);
@@ -197,7 +201,10 @@ public final class RequestDispatcher {
         } else if (situation.view().phase() instanceof Phase.Halted) {
             choose(new Phase.Switchover(request.id(), wish.to(), true), CHOSEN, false);
         } else {
-            SwitchoverStart.begin(situation, draft, new Phase.Switchover(request.id(), wish.to()));
+            SwitchoverStart.begin(
+                    situation,
+                    draft,
+                    new Phase.Switchover(request.id(), new SwitchoverCheck(situation, wish).target()));
         }
     }
 

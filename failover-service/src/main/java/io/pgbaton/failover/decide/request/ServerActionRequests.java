@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.request;
 
+import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -28,7 +29,26 @@ final class ServerActionRequests {
         this.situation = situation;
     }
 
-    Feasibility check(Request.ServeNode wish) {
+    /// A restart that would leave a working server down or detached is refused. It remains a remedy for a broken one.
+    Feasibility check(Request.ServeNode wish, boolean rolling) {
+        Feasibility feasibility = checkState(wish);
+        NodeId node = wish.node();
+        boolean primary = situation.view().isPrimary(node);
+        if (wish.action() != ServiceAction.RESTART
+                || !(feasibility instanceof Feasibility.Possible)
+                || situation.of(node).isHung()) {
+            return feasibility;
+        }
+        FitnessAssessment fitness = situation.fitness();
+        return (primary || situation.of(node).is(NodeCondition.STREAMING)
+                        ? fitness.obstacleToRestart(node)
+                        : fitness.obstacleToStart(node))
+                .or(() -> primary && !rolling ? fitness.stalledBy(node) : Optional.empty())
+                .map(Feasibility::refused)
+                .orElse(feasibility);
+    }
+
+    private Feasibility checkState(Request.ServeNode wish) {
         NodeId node = wish.node();
         Optional<ClusterView.Member> member = situation.view().member(node);
         // a node that was stopped before a removal or a registration can join only after it is started

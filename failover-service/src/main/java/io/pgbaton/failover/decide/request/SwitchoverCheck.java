@@ -4,27 +4,84 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.request.Request;
-import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.decide.state.FailoverRules;
 import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Checks, before anything is stopped, whether a switchover can complete without data loss.
 ///
-/// Conditions that make it slow or harmful come from the readiness that agents report every ten seconds. A missing
+/// Conditions that make it slow or harmful come from the agents' reports, which [FreshFacts] renews. A missing
 /// report, from an older agent or a server that has just started, is not an obstacle.
-record SwitchoverCheck(Situation situation, Request.Switchover wish) {
+///
+/// @param rolling whether a rolling restart gives the standbys their new limits first
+public record SwitchoverCheck(Situation situation, Request.Switchover wish, boolean rolling) {
 
-    Feasibility check() {
+    private static final String FORCE = "; use --force to switch over anyway";
+
+    SwitchoverCheck(Situation situation, Request.Switchover wish) {
+        this(situation, wish, false);
+    }
+
+    /// Leaves the choice to the election, unless it could promote a standby that does avoidable harm.
+    @Nullable
+    NodeId target() {
+        if (wish.to() != null) {
+            return wish.to();
+        }
+        boolean harmless =
+                standbys().filter(ClusterView.Member::electable).allMatch(member -> harm(member.node()) == 0);
+        return harmless
+                ? null
+                : standbys()
+                        .filter(member -> objection(member).isEmpty())
+                        .min(Comparator.comparingInt((ClusterView.Member member) -> harm(member.node()))
+                                .thenComparing(preference(situation)))
+                        .map(ClusterView.Member::node)
+                        .orElse(null);
+    }
+
+    /// Orders standbys as an election does if they have the same WAL, except that manual ones come last.
+    public static Comparator<ClusterView.Member> preference(Situation situation) {
+        String location = situation
+                .view()
+                .member(situation.primary())
+                .orElseThrow()
+                .profile()
+                .election()
+                .location();
+        return Comparator.comparing((ClusterView.Member member) ->
+                        !member.profile().election().automatic())
+                .thenComparing(member -> -member.profile().election().priority())
+                .thenComparing(member -> !member.profile().election().location().equals(location))
+                .thenComparing(ClusterView.Member::node);
+    }
+
+    private int harm(NodeId node) {
+        return (unfitness(node).isPresent() ? 2 : 0)
+                + (situation.fitness().lostSlots(node).isPresent() ? 1 : 0);
+    }
+
+    private Stream<ClusterView.Member> standbys() {
+        return situation.view().members().stream()
+                .filter(member -> !situation.view().isPrimary(member.node()));
+    }
+
+    /// Applies the checks that do not need `candidate` to be electable yet.
+    public Optional<String> obstacleInAdvance(NodeId candidate) {
+        return primaryObstacle().or(() -> candidateObstacle(candidate));
+    }
+
+    public Feasibility check() {
         return wish.at() == null ? now() : later(wish.at());
     }
 
@@ -75,14 +132,17 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         }
         Optional<String> obstacle = wish.byForce() ? Optional.empty() : primaryObstacle();
         if (obstacle.isPresent()) {
-            return notYet(obstacle.get() + "; use --force to switch over anyway");
+            return notYet(obstacle.get() + FORCE);
         }
         return to == null ? toBestStandby() : toRequested(to);
     }
 
     private Feasibility toBestStandby() {
-        List<NodeId> eligible = situation.view().members().stream()
-                .filter(member -> !situation.view().isPrimary(member.node()))
+        NodeId target = target();
+        if (target != null) {
+            return possible(situation.name(target), List.of(target));
+        }
+        List<NodeId> eligible = standbys()
                 .filter(member -> objection(member).isEmpty())
                 .map(ClusterView.Member::node)
                 .toList();
@@ -92,10 +152,8 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
     }
 
     private String allObjections() {
-        List<String> reasons = situation.view().members().stream()
-                .filter(member -> !situation.view().isPrimary(member.node()))
-                .flatMap(member -> objection(member).stream())
-                .toList();
+        List<String> reasons =
+                standbys().flatMap(member -> objection(member).stream()).toList();
         return reasons.isEmpty() ? "the cluster has no standby" : String.join("; ", reasons);
     }
 
@@ -162,7 +220,10 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
                 first + "stop " + situation.primaryName() + " cleanly, after a checkpoint",
                 "promote " + target + " under term " + situation.nextTerm(),
                 "make the other standbys follow it, and rejoin " + situation.primaryName() + " as a standby"));
-        candidates.forEach(node -> lostSlots(node).ifPresent(steps::add));
+        Stream.concat(
+                        candidates.stream().flatMap(situation.fitness()::warnings),
+                        situation.fitness().emptiedTables().stream())
+                .forEach(warning -> steps.add("warning: " + warning));
         return new Feasibility.Possible(steps);
     }
 
@@ -174,8 +235,12 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         return new Feasibility.Refused(Reason.SWITCHOVER_REFUSED, why);
     }
 
-    /// Returns a condition on the primary that would delay a clean shutdown or abort work.
+    /// Returns a condition on the primary that would delay a clean shutdown, abort work or prevent its rejoin.
     private Optional<String> primaryObstacle() {
+        return workInProgress().or(() -> situation.fitness().obstacleToStart(situation.primary()));
+    }
+
+    private Optional<String> workInProgress() {
         FailoverRules.SwitchoverLimits limits = situation.rules().options().switchoverLimits();
         String name = situation.primaryName();
         Optional<Readiness> primary = situation.of(situation.primary()).readiness();
@@ -206,56 +271,23 @@ record SwitchoverCheck(Situation situation, Request.Switchover wish) {
         if (blocker.isPresent()) {
             return Optional.of(name + " cannot be promoted: " + blocker.get());
         }
-        Optional<Readiness.Spare> known = situation.of(candidate).readiness().map(Readiness::spare);
-        if (known.isEmpty()) {
-            return Optional.empty();
-        }
-        Readiness.Spare spare = known.get();
-        long followers = followers(candidate);
-        if (spare.walSenders() < followers) {
-            return Optional.of(name + " has " + spare.walSenders() + " free WAL senders for " + followers
-                    + " standbys; increase max_wal_senders");
-        }
-        if (spare.slots() < followers) {
-            return Optional.of(name + " has " + spare.slots() + " free replication slots for " + followers
-                    + " standbys; increase max_replication_slots");
-        }
+        return situation
+                .fitness()
+                .shortage(candidate)
+                .map(defect -> defect.describe(name))
+                .or(() -> unfitness(candidate).filter(_ -> !wish.byForce()).map(why -> why + FORCE));
+    }
+
+    private Optional<String> unfitness(NodeId candidate) {
         long minimum = situation.rules().options().switchoverLimits().spareWalBytes();
-        return spare.walBytes() < minimum && !wish.byForce()
-                ? Optional.of(name + " has " + spare.walBytes() + " bytes of disk space free for WAL, less than "
-                        + minimum + "; use --force to switch over anyway")
-                : Optional.empty();
-    }
-
-    /// Returns a warning that names the logical slots of the primary that `candidate` has no usable copy of.
-    private Optional<String> lostSlots(NodeId candidate) {
-        List<String> lost = vitals(situation.primary()).stream()
-                .flatMap(primary ->
-                        vitals(candidate).map(primary::logicalSlotsMissingOn).orElse(primary.logicalSlots()).stream())
-                .map(ServerVitals.LogicalSlot::name)
-                .toList();
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of("warning: " + situation.name(candidate)
-                        + " has no usable copy of these logical replication slots, which are lost if it is promoted: "
-                        + String.join(", ", lost));
-    }
-
-    private Optional<ServerVitals> vitals(NodeId node) {
-        return situation.of(node).readiness().map(Readiness::vitals);
-    }
-
-    /// Counts the nodes that will start to stream from the candidate.
-    private long followers(NodeId candidate) {
-        return situation.view().members().stream()
-                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
-                .filter(member -> !member.node().equals(candidate))
-                .filter(member -> followsPrimary(member, candidate))
-                .count();
-    }
-
-    private boolean followsPrimary(ClusterView.Member member, NodeId candidate) {
-        return situation.view().isPrimary(member.node())
-                || (!candidate.equals(member.upstream()) && situation.primary().equals(member.upstream()));
+        return situation
+                .of(candidate)
+                .readiness()
+                .map(readiness -> readiness.spare().walBytes())
+                .filter(free -> free < minimum)
+                .map(free -> situation.name(candidate) + " has " + free
+                        + " bytes of disk space free for WAL, less than " + minimum)
+                .or(() -> situation.fitness().obstacleToPromotion(candidate))
+                .or(() -> situation.fitness().stalledBy(candidate).filter(_ -> !rolling));
     }
 }

@@ -61,6 +61,7 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         TASK_CATCHING_UP(true),
         /// The primary has adopted a view with a changed lease.
         LEASE_CHANGE_ADOPTED(false),
+        INSPECTION_SENT(false),
         RESTART_SENT(true);
 
         private final boolean persistent;

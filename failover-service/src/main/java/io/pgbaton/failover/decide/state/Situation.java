@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.StandingOrders;
@@ -54,6 +55,11 @@ public record Situation(
 
     public ClusterEvidence evidence() {
         return state.evidence();
+    }
+
+    public FitnessAssessment fitness() {
+        return new FitnessAssessment(
+                view(), node -> Optional.ofNullable(of(node).description()).filter(_ -> isReporting(node)));
     }
 
     public MonotonicTime moment() {

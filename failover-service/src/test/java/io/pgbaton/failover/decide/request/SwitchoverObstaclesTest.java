@@ -90,7 +90,8 @@ class SwitchoverObstaclesTest {
                 .isInstanceOfSatisfying(
                         Feasibility.Possible.class,
                         plan -> assertThat(plan.steps()).noneMatch(step -> step.startsWith("warning")));
-        assertThat(world.check(new Request.Switchover(null)))
+        assertThat(world.check(new Request.Switchover(null))).isEqualTo(world.check(new Request.Switchover(N2)));
+        assertThat(world.check(new Request.Switchover(new NodeId(3))))
                 .isInstanceOfSatisfying(
                         Feasibility.Possible.class,
                         plan -> assertThat(plan.steps().getLast())

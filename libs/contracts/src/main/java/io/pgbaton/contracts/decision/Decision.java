@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.request.CloneOptions;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = Decision.Start.class, name = "start"),
     @JsonSubTypes.Type(value = Decision.Stop.class, name = "stop"),
     @JsonSubTypes.Type(value = Decision.Serve.class, name = "serve"),
+    @JsonSubTypes.Type(value = Decision.Inspect.class, name = "inspect"),
 })
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public sealed interface Decision {
@@ -86,6 +88,15 @@ public sealed interface Decision {
             this(cluster, basedOn, term, node, nonce, null);
         }
     }
+
+    /// Requests fresh facts from every agent (rule P7). It changes nothing, so it is valid under any view version.
+    /// The agents return `token`, and also validate the input of `proposed`.
+    record Inspect(
+            ClusterId cluster,
+            long basedOn,
+            Term term,
+            String token,
+            @Nullable Operation proposed) implements Decision {}
 
     /// A command for one node.
     sealed interface NodeCommand extends Decision {

@@ -1,9 +1,11 @@
 package io.pgbaton.contracts.fleet;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.contracts.text.Labels;
 import java.time.Instant;
 import java.util.List;
@@ -19,8 +21,15 @@ public record ClusterStatus(
         Health health,
         Standing standing,
         @Nullable NodeId primary,
-        List<NodeStatus> nodes) {
+        List<NodeStatus> nodes,
+        @Nullable Outlook failover) {
 
+    public ClusterStatus(
+            ClusterId cluster, Health health, Standing standing, @Nullable NodeId primary, List<NodeStatus> nodes) {
+        this(cluster, health, standing, primary, nodes, null);
+    }
+
+    @JsonCreator
     public ClusterStatus {
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
     }
@@ -32,6 +41,15 @@ public record ClusterStatus(
         return Labels.merged(Stream.concat(standbys, first)
                 .map(node -> node.profile().labels())
                 .toList());
+    }
+
+    /// Whether the cluster would survive the loss of its primary's host, and why not.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Outlook(
+            boolean ready, List<String> obstacles, @Nullable DrillResult lastDrill) {
+        public Outlook {
+            obstacles = obstacles == null ? List.of() : List.copyOf(obstacles);
+        }
     }
 
     public enum Health {

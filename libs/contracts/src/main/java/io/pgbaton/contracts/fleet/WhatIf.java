@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.fleet;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Explanation;
@@ -12,9 +13,25 @@ import org.jspecify.annotations.Nullable;
 /// running the real decision logic on a simulated state.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WhatIf(
-        ClusterId cluster, NodeId node, Outcome outcome, List<Explanation.Weighed> candidates, List<String> blockers) {
+        ClusterId cluster,
+        NodeId node,
+        Outcome outcome,
+        List<Explanation.Weighed> candidates,
+        List<String> blockers,
+        List<String> warnings) {
 
+    public WhatIf(
+            ClusterId cluster,
+            NodeId node,
+            Outcome outcome,
+            List<Explanation.Weighed> candidates,
+            List<String> blockers) {
+        this(cluster, node, outcome, candidates, blockers, List.of());
+    }
+
+    @JsonCreator
     public WhatIf {
+        warnings = warnings == null ? List.of() : List.copyOf(warnings);
         candidates = candidates == null ? List.of() : List.copyOf(candidates);
         blockers = blockers == null ? List.of() : List.copyOf(blockers);
     }

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
     @JsonSubTypes.Type(value = OperationAction.SwitchSite.class, name = "switch-site"),
     @JsonSubTypes.Type(value = OperationAction.SetPolicy.class, name = "set-policy"),
+    @JsonSubTypes.Type(value = OperationAction.SetAccess.class, name = "set-hba"),
+    @JsonSubTypes.Type(value = OperationAction.RollbackAccess.class, name = "rollback-hba"),
+    @JsonSubTypes.Type(value = OperationAction.RotatePasswords.class, name = "rotate-passwords"),
+    @JsonSubTypes.Type(value = OperationAction.Drill.class, name = "drill"),
     @JsonSubTypes.Type(value = OperationAction.Unsupported.class, name = "unsupported"),
 })
 public sealed interface OperationAction {
@@ -115,11 +119,47 @@ public sealed interface OperationAction {
         }
     }
 
+    /// Replaces the managed rules of `pg_hba.conf` and `pg_ident.conf`. Null leaves a file's rules unchanged.
+    record SetAccess(@Nullable List<String> hba, @Nullable List<String> ident) implements OperationAction {
+        public SetAccess {
+            if (hba == null && ident == null) {
+                throw new IllegalArgumentException("no rules were specified");
+            }
+            hba = hba == null ? null : AccessSyntax.managed("pg_hba.conf", hba);
+            ident = ident == null ? null : AccessSyntax.managed("pg_ident.conf", ident);
+        }
+    }
+
+    /// Returns to the rules of `revision`, or to the previous ones. With `operation`, it applies only to the clusters
+    /// whose latest revision that operation made.
+    record RollbackAccess(@Nullable Long revision, @Nullable RequestId operation) implements OperationAction {
+        public RollbackAccess {
+            if (revision != null && operation != null) {
+                throw new IllegalArgumentException("specify a revision or an operation, not both");
+            }
+        }
+    }
+
+    /// Gives the agents' database roles a new password.
+    record RotatePasswords() implements OperationAction {}
+
+    /// Switches over, runs `drill_check_command` on the new primary, and switches back.
+    record Drill() implements OperationAction {}
+
     /// An action of a newer version, which must not make a view unreadable.
     record Unsupported() implements OperationAction {}
 
     default boolean changesParameters() {
         return this instanceof Configure || this instanceof Rollback;
+    }
+
+    default boolean changesAccess() {
+        return this instanceof SetAccess || this instanceof RollbackAccess;
+    }
+
+    /// Whether every running agent validates the action before any cluster is changed.
+    default boolean needsValidation() {
+        return changesParameters() || changesAccess() || this instanceof RotatePasswords;
     }
 
     /// Returns a short description. It omits parameter values, because events and the audit log include it.
@@ -146,6 +186,10 @@ public sealed interface OperationAction {
                                         change.set().entrySet().stream().map(Object::toString),
                                         change.unset().stream().map(name -> name + "=default"))
                                 .collect(Collectors.joining(", "));
+            case SetAccess _ -> "change client access";
+            case RollbackAccess _ -> "roll back client access";
+            case RotatePasswords _ -> "rotate the agents' passwords";
+            case Drill _ -> "drill";
             case Unsupported _ -> "unsupported action";
         };
     }

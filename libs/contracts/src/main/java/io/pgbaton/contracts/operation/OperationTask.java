@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.operation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
@@ -40,18 +41,44 @@ public record OperationTask(
         }
     }
 
-    /// The remaining steps, which were planned for `primary`.
+    /// The remaining steps, and the `primary` when they were planned or the last one began.
     ///
     /// @param term the cluster's term when the last step began
     /// @param begun null until the first step has begun, and then the `serverStart` that its node had reported
+    /// @param gapMillis the longest interruption of writes in a drill so far
+    /// @param failure why a drill fails once it has switched back
     public record Work(
             List<TaskStep> steps,
             NodeId primary,
             Term term,
-            @Nullable String begun) {
+            @Nullable String begun,
+            @Nullable Long gapMillis,
+            @Nullable String failure) {
 
+        @JsonCreator
         public Work {
             steps = List.copyOf(steps);
+        }
+
+        public Work(List<TaskStep> steps, NodeId primary, Term term, @Nullable String begun) {
+            this(steps, primary, term, begun, null, null);
+        }
+
+        public Work begin(NodeId currentPrimary, Term current, String serverStart) {
+            return new Work(steps, currentPrimary, current, serverStart, gapMillis, failure);
+        }
+
+        public Work next() {
+            return new Work(steps.subList(1, steps.size()), primary, term, null, gapMillis, failure);
+        }
+
+        public Work withGap(long millis) {
+            return new Work(
+                    steps, primary, term, begun, gapMillis == null ? millis : Math.max(gapMillis, millis), failure);
+        }
+
+        public Work withFailure(String why) {
+            return new Work(steps, primary, term, begun, gapMillis, why);
         }
     }
 
@@ -63,14 +90,40 @@ public record OperationTask(
         AWAIT_PARAMETERS,
         RESTART_STANDBY,
         RESTART_PRIMARY,
-        SWITCHOVER
+        SWITCHOVER,
+        /// Returns the primary role to the step's node.
+        SWITCH_BACK,
+        DRILL_CHECK,
+        APPLY_ACCESS,
+        STORE_PASSWORD,
+        CHANGE_PASSWORD,
+        USE_PASSWORD;
+
+        /// Whether the agents execute the step when they read it in the view, and respond with its token.
+        public boolean isForAgents() {
+            return compareTo(DRILL_CHECK) >= 0;
+        }
+
+        public boolean stopsServer() {
+            return this != AWAIT_PARAMETERS && !isForAgents();
+        }
+    }
+
+    /// Identifies the agents' responses to the current step, or else to the validation.
+    public String token() {
+        return operation.id() + "." + attempt
+                + (work == null ? "" : "." + work.steps().size());
+    }
+
+    public OperationTask with(Work next) {
+        return new OperationTask(operation, position, stage, attempt, message, next);
     }
 
     public static OperationTask enrolled(Operation operation, int position) {
         return new OperationTask(
                 operation,
                 position,
-                operation.action().changesParameters() || operation.action() instanceof OperationAction.SetPolicy
+                operation.action().needsValidation() || operation.action() instanceof OperationAction.SetPolicy
                         ? Stage.VALIDATING
                         : Stage.WAITING,
                 0,

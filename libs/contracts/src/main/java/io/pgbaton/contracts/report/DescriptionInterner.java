@@ -23,7 +23,8 @@ public final class DescriptionInterner {
                 next.condition(),
                 next.clock(),
                 next.parameters(),
-                Objects.equals(next.agent(), last.agent()) ? last.agent() : next.agent());
+                Objects.equals(next.agent(), last.agent()) ? last.agent() : next.agent(),
+                Objects.equals(next.fitness(), last.fitness()) ? last.fitness() : next.fitness());
     }
 
     private static @Nullable Readiness readiness(@Nullable Readiness next, @Nullable Readiness last) {

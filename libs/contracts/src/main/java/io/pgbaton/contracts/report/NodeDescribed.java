@@ -28,7 +28,8 @@ public record NodeDescribed(
         @Nullable Condition condition,
         @Nullable Instant clock,
         @Nullable ParameterReport parameters,
-        @Nullable AgentReport agent)
+        @Nullable AgentReport agent,
+        @Nullable Fitness fitness)
         implements Report {
 
     /// Rejects a node name that PostgreSQL would alter or treat as a wildcard (see [NodeName]).
@@ -87,6 +88,20 @@ public record NodeDescribed(
             @Nullable Instant clock,
             @Nullable ParameterReport parameters) {
         this(cluster, node, boot, profile, readiness, pooler, condition, clock, parameters, null);
+    }
+
+    public NodeDescribed(
+            ClusterId cluster,
+            NodeId node,
+            String boot,
+            NodeProfile profile,
+            @Nullable Readiness readiness,
+            @Nullable Pooler pooler,
+            @Nullable Condition condition,
+            @Nullable Instant clock,
+            @Nullable ParameterReport parameters,
+            @Nullable AgentReport agent) {
+        this(cluster, node, boot, profile, readiness, pooler, condition, clock, parameters, agent, null);
     }
 
     /// Problems that the agent has detected. `trouble` and `details` describe a problem and its fix, or are null.

@@ -86,7 +86,7 @@ public record ServerVitals(
     /// survive a failover. On a standby, it is whether the slot is a usable copy of the primary's.
     public record LogicalSlot(String name, boolean failover) {}
 
-    /// A file system, with its free and total bytes. `holds` is `data`, or `pg_wal` if that is on a separate one.
+    /// A file system, with its free and total bytes. `holds` is `data`, or a separate `pg_wal` or `state`.
     public record Volume(String holds, long free, long size) {}
 
     /// A replication slot, the bytes of WAL that it retains, and whether it is in use.

@@ -72,7 +72,7 @@ public final class AccessTable {
             rule(Scope.NAMED, OPERATOR, "POST", "/api/v1/clusters/{cluster}/requests"),
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/requests/[^/;%]+"),
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/ownership"),
-            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(parameters|policies|operations(/[\\w-]{1,40})?)"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(parameters|hba|policies|operations(/[\\w-]{1,40})?)"),
             rule(Scope.SOME, OPERATOR, "POST", "/api/v1/operations(/[\\w-]{1,40}/signals)?"),
             // notifier
             rule(Scope.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
@@ -213,6 +213,7 @@ public final class AccessTable {
     private static AccessRole roleFor(OperationAction action) {
         return action instanceof OperationAction.Evacuate
                         || action instanceof OperationAction.Restore
+                        || action instanceof OperationAction.Drill
                         || action instanceof OperationAction.SwitchSite
                 ? OPERATOR
                 : ADMIN;

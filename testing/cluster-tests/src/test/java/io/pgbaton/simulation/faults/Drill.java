@@ -350,6 +350,10 @@ public enum Drill {
     EMERGENCY_PROMOTION((cluster, _) -> new AvailabilityDrills(cluster).emergencyPromotion()),
     LONG_LEASE((cluster, _) -> new AvailabilityDrills(cluster).longLease()),
     LEASE_SHORTENED((cluster, _) -> new AvailabilityDrills(cluster).leaseShortened()),
+    FIT_STANDBY_IS_BEHIND((cluster, _) -> new FitnessDrills(cluster).fitStandbyIsBehind()),
+    NO_STANDBY_IS_FIT((cluster, _) -> new FitnessDrills(cluster).noStandbyIsFit()),
+    DAMAGED_BEFORE_SWITCHOVER((cluster, _) -> new FitnessDrills(cluster).damagedBeforeSwitchover()),
+    DRILL_ACROSS_TAKEOVERS((cluster, _) -> new OperationDrills(cluster).drillAcrossTakeovers()),
     CLUSTER_DETACHED((cluster, _) -> new AvailabilityDrills(cluster).detached());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;

@@ -183,6 +183,10 @@ public enum Mutation {
     CONSENT_NOT_BINDING,
     /// C3: the failover service assumes that the primary of an attached cluster has a lease at once.
     ATTACH_ASSUMED,
+    /// P7: no defect reaches the failover service.
+    FITNESS_IGNORED,
+    /// P7: an agent responds to an inspection request with its last periodic result.
+    STALE_FACTS,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -12,6 +12,7 @@ import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.Violation;
@@ -68,11 +69,12 @@ final class OperationDrills {
         OperationAction action = cluster.chance()
                 .of(List.of(
                         new OperationAction.Restart(null),
+                        new OperationAction.Drill(),
                         new OperationAction.Configure(Map.of("work_mem", "8MB"), List.of(), null),
                         new OperationAction.Evacuate(new Place(null, primary.address())),
                         new OperationAction.SwitchSite("west")));
-        if (action instanceof OperationAction.SwitchSite) {
-            defineSite();
+        if (action instanceof OperationAction.SwitchSite && !defineSite()) {
+            return;
         }
         if (withFaults(action, faults, 25) == Status.FAILED) {
             cluster.submit(new Request.ControlOperation(task().operation(), OperationControl.Signal.CANCEL));
@@ -84,6 +86,17 @@ final class OperationDrills {
                             ? new OperationAction.DefineSite(List.of())
                             : new OperationAction.Restore(null));
         }
+    }
+
+    void drillAcrossTakeovers() {
+        cluster.hosts().forEach(host -> host.disk().cleanShutdownPercent = 100);
+        Status status = withFaults(new OperationAction.Drill(), Set.of(Fault.SERVICE_KILLED), 50);
+        require(
+                status == Status.DONE
+                        && managed().drill() != null
+                        && primary.server().isWritable(),
+                "P3: the drill did not return");
+        requireNoLoss();
     }
 
     void lostAfterEvacuation() {
@@ -100,7 +113,13 @@ final class OperationDrills {
     }
 
     void siteSwitched() {
-        defineSite();
+        if (!defineSite()) {
+            return;
+        }
+        if (isRefused(new OperationAction.SwitchSite("west"), west.size())) {
+            complete(new OperationAction.DefineSite(List.of()));
+            return;
+        }
         complete(new OperationAction.SwitchSite("west"));
         require(isWestWritable(), "P5: the primary did not move");
         run(0, 40_000);
@@ -112,7 +131,9 @@ final class OperationDrills {
 
     /// The first site keeps running without Kafka, and an operator tries to promote the second.
     void siteCutOff() {
-        defineSite();
+        if (!defineSite()) {
+            return;
+        }
         List<String> inside = east().map(SimulatedHost::address).toList();
         cluster.addresses()
                 .filter(address -> !inside.contains(address))
@@ -128,7 +149,9 @@ final class OperationDrills {
     }
 
     void siteLost() {
-        defineSite();
+        if (!defineSite()) {
+            return;
+        }
         east().forEach(SimulatedHost::powerOff);
         require(
                 !cluster.reaches(_ -> isWestWritable(), Duration.ofSeconds(45)),
@@ -146,15 +169,32 @@ final class OperationDrills {
         complete(new OperationAction.DefineSite(List.of()));
     }
 
-    private void defineSite() {
+    private boolean defineSite() {
         for (SimulatedHost host : west) {
             NodeProfile old = host.disk().configured;
             host.disk().configured = new NodeProfile(
                     old.name(), old.kind(), new NodeProfile.Election(100, "west", true), old.address(), old.software());
         }
         run(12_000, 13_000);
-        complete(new OperationAction.DefineSite(List.of("west")));
+        OperationAction action = new OperationAction.DefineSite(List.of("west"));
+        if (isRefused(action, east().count())) {
+            return false;
+        }
+        complete(action);
         run(20_000, 25_000);
+        return true;
+    }
+
+    /// In strict mode, an action that leaves fewer than two `servers` at the active site must fail.
+    private boolean isRefused(OperationAction action, long servers) {
+        if (servers > 1
+                || cluster.settings().options().synchronous().defaultRule().mode() != SynchronousRules.Mode.STRICT) {
+            return false;
+        }
+        require(withFaults(action, Set.of(), 0) == Status.FAILED, "P5: strict commits depend on the other site");
+        cluster.submit(new Request.ControlOperation(task().operation(), OperationControl.Signal.CANCEL));
+        cluster.runUntil(_ -> status() == Status.CANCELLED, LONG);
+        return true;
     }
 
     private Stream<SimulatedHost> east() {

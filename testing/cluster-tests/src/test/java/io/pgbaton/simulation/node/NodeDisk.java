@@ -7,9 +7,11 @@ import io.pgbaton.agent.lease.LeaseRecord;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.simulation.postgres.SimulatedReplay;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ public final class NodeDisk {
 
     /// Whether the agent manages a PgBouncer that always has an open transaction.
     public boolean busyPooler;
+
+    /// What an inspection of the server would find.
+    public List<Defect> defects = List.of();
     /// The rejection message of `failover_validation_command`, or null if it succeeds.
     public @Nullable String refusal;
     /// The file `standing`: the agent's promises.

@@ -78,6 +78,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         long sentAt;
         long hangsSince;
         long described = Long.MIN_VALUE / 2;
+        final SimulatedFitness fitness = new SimulatedFitness();
         Heartbeat.@Nullable Wal wal;
         NodeDescribed.@Nullable Condition condition;
 
@@ -205,7 +206,11 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             current.lease.read(claim, before);
         }
         current.log = current.log.read(read);
+        current.fitness.read(read, env.world().mutations());
         interruptIfChanged(before);
+        if (read instanceof Decision.Inspect) {
+            var _ = beat();
+        }
     }
 
     void interruptIfChanged(DecisionLog before) {
@@ -403,6 +408,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         AgentReport agent = terms().report();
         changed |= !Objects.equals(agent, current.agent);
         current.agent = agent;
+        changed |= current.fitness.update(
+                env.host().disk(), current.log.view(), millis, env.world().mutations());
         if (changed || millis - current.described >= DESCRIBE_EVERY) {
             current.described = millis;
             report(
@@ -416,7 +423,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                             condition,
                             null,
                             parameters,
-                            agent),
+                            agent,
+                            current.fitness.report()),
                     () -> {});
         }
         return heartbeat;

@@ -116,6 +116,7 @@ final class LoadCluster {
             }
             case Decision.Freeze freeze -> freeze(freeze);
             case Decision.Promote promote -> promote(promote);
+            case Decision.Inspect _ -> {}
             case Decision.Claim claim -> {
                 if (view.phase() instanceof Phase.Promoting
                         && view.isPrimary(claim.node())
