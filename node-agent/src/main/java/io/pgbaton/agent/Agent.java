@@ -9,6 +9,7 @@ import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
 import io.pgbaton.agent.failover.LeaseFileRefresh;
+import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.guard.GuardedLeaseStore;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.hooks.RoleHooks;
@@ -24,6 +25,7 @@ import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.peer.PeerQuery;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.pooler.PgBouncerControl;
@@ -51,6 +53,7 @@ import io.pgbaton.agent.state.ProcUptime;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateDirectoryRepair;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.agent.task.TaskSteps;
 import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.agent.warmup.FailoverWarmUp;
 import io.pgbaton.contracts.EventKind;
@@ -61,6 +64,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +95,8 @@ final class Agent implements AutoCloseable {
     private final RoleHooks hooks;
     private final ReplicationSlots slots;
     private final ParameterSync parameters;
+    private final TaskSteps tasks;
+    private final FitnessWatch fitness;
     private final Optional<PgBouncerControl> pgBouncer;
     private final AgentThreads threads = new AgentThreads();
     private final AgentHttp http;
@@ -137,6 +143,8 @@ final class Agent implements AutoCloseable {
         this.observer = server.observer();
         this.slots = new ReplicationSlots(server, decisions);
         this.parameters = new ParameterSync(server, decisions, slots, this::publishAndDescribe);
+        this.tasks = new TaskSteps(server, decisions, slots, peers, this::describe);
+        this.fitness = new FitnessWatch(server, decisions, slots, peers, tasks, this::describe);
         this.pgBouncer = config.server()
                 .pooler()
                 .map(pool -> new PgBouncerControl(pool, prepared.programs(), state.path(), decisions, this::describe));
@@ -147,9 +155,22 @@ final class Agent implements AutoCloseable {
                 peers,
                 view -> !leases.hasActiveGrant() && PrimaryWatch.expectsGrantRequests(view, node.id()));
         this.kafka = new AgentKafka(
-                config, prepared.producer(), leases, new DecisionListener(decisions, leases, pgBouncer, wakeUp), clock);
+                config,
+                prepared.producer(),
+                leases,
+                new DecisionListener(decisions, leases, pgBouncer, wakeUp, fitness),
+                clock);
         HeartbeatDetails details = new HeartbeatDetails(
-                observer, slots, parameters, pgBouncer, activeAgent, primaryWatch, leases, state, this::condition);
+                observer,
+                slots,
+                parameters,
+                fitness,
+                pgBouncer,
+                activeAgent,
+                primaryWatch,
+                leases,
+                state,
+                this::condition);
         this.heartbeats = new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(observer::last, durable, decisions, boot, details),
@@ -179,7 +200,12 @@ final class Agent implements AutoCloseable {
                         leases,
                         new Reachability(config, peers, decisions, leases),
                         decisions::votesFor,
-                        Optional.of(new TermExchange(server, cluster)::respond)));
+                        Optional.of(new TermExchange(server, cluster)::respond),
+                        Map.of(
+                                PeerQuery.TRAITS,
+                                _ -> fitness.traits(),
+                                PeerQuery.PASSWORDS,
+                                query -> tasks.passwords().respond(query))));
     }
 
     void start(Consumer<StateFileException> onFatalError) {
@@ -214,6 +240,8 @@ final class Agent implements AutoCloseable {
         threads.startWorker("heart", heartbeats);
         threads.startWorker("slots", slots);
         threads.startWorker("parameters", parameters);
+        threads.startWorker("tasks", tasks);
+        threads.startObserver("fitness", fitness);
         hooks.start();
         threads.startObserver("logical slots", new LogicalSlotCopies(server, decisions));
         pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));

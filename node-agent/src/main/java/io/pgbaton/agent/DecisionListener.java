@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.concurrent.WakeUp;
+import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.kafka.DecisionReader;
 import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.state.DecisionLogState;
@@ -17,9 +18,15 @@ final class DecisionListener implements DecisionReader.Listener {
     private final LeaseState leases;
     private final Optional<PgBouncerControl> pgBouncer;
     private final WakeUp wakeUp;
+    private final FitnessWatch fitness;
 
     DecisionListener(
-            DecisionLogState decisions, LeaseState leases, Optional<PgBouncerControl> pgBouncer, WakeUp wakeUp) {
+            DecisionLogState decisions,
+            LeaseState leases,
+            Optional<PgBouncerControl> pgBouncer,
+            WakeUp wakeUp,
+            FitnessWatch fitness) {
+        this.fitness = fitness;
         this.decisions = decisions;
         this.leases = leases;
         this.pgBouncer = pgBouncer;
@@ -35,6 +42,9 @@ final class DecisionListener implements DecisionReader.Listener {
             leases.change((lease, now) -> lease.claimRead(claim.nonce(), upheld, now));
         }
         decisions.read(decision);
+        if (decision instanceof Decision.Inspect request) {
+            fitness.request(request);
+        }
         if (decision instanceof Decision.ViewChanged) {
             pgBouncer.ifPresent(PgBouncerControl::viewChanged);
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
@@ -11,6 +12,7 @@ import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -24,6 +26,7 @@ record HeartbeatDetails(
         Observer serverObserver,
         ReplicationSlots slots,
         ParameterSync parameterSync,
+        FitnessWatch fitnessWatch,
         Optional<PgBouncerControl> pgBouncer,
         ActiveAgentCheck activeAgent,
         PrimaryWatch primaryWatch,
@@ -55,6 +58,11 @@ record HeartbeatDetails(
     @Override
     public NodeDescribed.@Nullable Condition condition() {
         return currentCondition.get();
+    }
+
+    @Override
+    public Fitness fitness() {
+        return fitnessWatch.report();
     }
 
     @Override

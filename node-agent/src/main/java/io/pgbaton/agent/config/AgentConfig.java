@@ -36,6 +36,13 @@ public record AgentConfig(
                 .toList();
     }
 
+    /// Returns the agent's database role, and the replication role if that is another one.
+    public List<String> roles() {
+        return Stream.of(node.conninfo().user(), server.replication().user())
+                .distinct()
+                .toList();
+    }
+
     /// Returns a copy for a throwaway agent that listens on ephemeral ports and keeps its state in
     /// `stateDirectory`.
     public AgentConfig isolated(Path stateDirectory) {
@@ -74,7 +81,8 @@ public record AgentConfig(
 
     public record Election(int priority, String location, boolean automatic, Validation validation) {}
 
-    /// The shell command that must succeed before this node can be elected (empty for none), and its timeout.
+    /// A shell command that must succeed before an election of this node or in a drill (empty for none), and its
+    /// timeout.
     public record Validation(String command, Duration timeout) {}
 
     /// The local PostgreSQL server, how its programs are run, and the PgBouncer that this agent controls.
@@ -169,8 +177,19 @@ public record AgentConfig(
     /// @param allowedParameters the restricted PostgreSQL parameters that the control plane may set
     /// @param hook the shell command for role changes, or an empty string
     /// @param hookPrimaryName the hook's argument for the primary role
+    /// @param allowedAuthMethods the restricted authentication methods that the control plane may use
     public record Automation(
-            Set<String> allowedParameters, String hook, Duration hookTimeout, String hookPrimaryName) {}
+            Set<String> allowedParameters,
+            String hook,
+            Duration hookTimeout,
+            String hookPrimaryName,
+            Set<String> allowedAuthMethods,
+            Validation drillCheck) {
+
+        /// The methods of `pg_hba.conf` that do not need the role's password or that expose it, and user name maps.
+        public static final List<String> RESTRICTED_AUTH_METHODS = List.of(
+                "bsd", "cert", "gss", "ident", "ldap", "map", "oauth", "pam", "password", "radius", "sspi", "trust");
+    }
 
     /// The timeout of each kind of move.
     public record Timeouts(Duration promote, Duration follow, Duration rejoin, Duration shutdown) {}

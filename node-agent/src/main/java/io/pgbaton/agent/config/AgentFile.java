@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -218,7 +219,31 @@ public final class AgentFile {
                 allowedParameters(),
                 settings.text("role_change_command", ""),
                 timeout("role_change_timeout", 30),
-                settings.oneOf("role_change_primary_name", "primary", "primary", "master"));
+                settings.oneOf("role_change_primary_name", "primary", "primary", "master"),
+                allowedAuthMethods(),
+                new AgentConfig.Validation(
+                        settings.text("drill_check_command", ""),
+                        settings.duration(
+                                "drill_check_timeout",
+                                Duration.ofSeconds(60),
+                                Duration.ofSeconds(1),
+                                Duration.ofMinutes(5))));
+    }
+
+    private Set<String> allowedAuthMethods() {
+        Set<String> methods = Stream.of(settings.text("allowed_auth_methods", "")
+                        .toLowerCase(Locale.ROOT)
+                        .split(",", -1))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
+        if (!AgentConfig.Automation.RESTRICTED_AUTH_METHODS.containsAll(methods)) {
+            throw settings.invalid(
+                    "allowed_auth_methods",
+                    "expected a comma-separated list of "
+                            + String.join(", ", AgentConfig.Automation.RESTRICTED_AUTH_METHODS));
+        }
+        return methods;
     }
 
     private Set<String> allowedParameters() {

@@ -23,7 +23,8 @@ public final class ReadinessQuery {
                      WHERE backend_type = 'client backend' AND pid <> pg_catalog.pg_backend_pid()
                        AND (backend_xid IS NOT NULL OR backend_xmin IS NOT NULL)),
                    pg_catalog.current_setting('max_wal_senders')::int
-                       - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_replication)::int,
+                       - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_replication
+                           WHERE application_name <> 'pgbaton-agent')::int,
                    pg_catalog.current_setting('max_replication_slots')::int
                        - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_replication_slots)::int,
                    pg_catalog.pg_is_in_recovery(),

@@ -3,6 +3,7 @@ package io.pgbaton.agent.http;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.kafka.AgentKafka;
+import io.pgbaton.agent.peer.PeerQuery;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.postgres.DataDirectory;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,7 +39,8 @@ public final class AgentHttp implements AutoCloseable {
             LeaseState leases,
             Reachability reachability,
             Predicate<Term> votesFor,
-            Optional<Function<TermMessage.Request, TermMessage.Response>> consent) {
+            Optional<Function<TermMessage.Request, TermMessage.Response>> consent,
+            Map<String, PeerQuery.Handler> queries) {
 
         /// For a witness, which takes no part in provisional terms.
         public Sources(
@@ -47,7 +50,7 @@ public final class AgentHttp implements AutoCloseable {
                 LeaseState leases,
                 Reachability reachability,
                 Predicate<Term> votesFor) {
-            this(nodeStatus, kafkaMetrics, directory, leases, reachability, votesFor, Optional.empty());
+            this(nodeStatus, kafkaMetrics, directory, leases, reachability, votesFor, Optional.empty(), Map.of());
         }
     }
 

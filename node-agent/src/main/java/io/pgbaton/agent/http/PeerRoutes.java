@@ -2,10 +2,14 @@ package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.peer.GrantMessage;
+import io.pgbaton.agent.peer.PeerQuery;
 import io.pgbaton.agent.peer.TermMessage;
 import io.pgbaton.agent.peer.WalTailRequest;
+import io.pgbaton.contracts.json.JsonCodec;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 
 /// Routes for the other agents of the cluster. If credentials are configured, every request needs a client
 /// certificate.
@@ -30,7 +34,7 @@ final class PeerRoutes implements WebRoutes {
     public boolean mayBlock(WebRequest request) {
         return switch (request.path()) {
             case GrantMessage.PATH, TermMessage.PATH, WalTailRequest.PATH, PublicRoutes.REACH -> true;
-            default -> false;
+            default -> sources.queries().containsKey(request.path());
         };
     }
 
@@ -47,6 +51,10 @@ final class PeerRoutes implements WebRoutes {
                 && request.path().equals(TermMessage.PATH)
                 && sources.consent().isPresent()) {
             return new TermEndpoint(config, sources.consent().get()).handle(request);
+        }
+        PeerQuery.Handler handler = sources.queries().get(request.path());
+        if (request.method().equals("POST") && handler != null) {
+            return query(request, handler);
         }
         if (!PublicRoutes.METHODS.contains(request.method())) {
             return WebResponse.text(405, "");
@@ -66,5 +74,21 @@ final class PeerRoutes implements WebRoutes {
             case WalTailRequest.PATH -> tail.handle(request, status.heartbeat());
             default -> WebResponse.json(404, Map.of("error", "No such endpoint: " + request.path()));
         };
+    }
+
+    private WebResponse query(WebRequest request, PeerQuery.Handler handler) {
+        PeerAuthentication proof =
+                new PeerAuthentication(config, request.caller(), request.header(GrantMessage.SIGNATURE));
+        Optional<String> problem = proof.problem(request.path(), request.body());
+        if (problem.isPresent()) {
+            return WebResponse.json(403, Map.of("error", problem.get()));
+        }
+        if (!(JsonCodec.read(request.body().getBytes(StandardCharsets.UTF_8), PeerQuery.class)
+                instanceof JsonCodec.Known<PeerQuery>(PeerQuery query))) {
+            return WebResponse.json(400, Map.of("error", "Expected a query with a nonce"));
+        }
+        return handler.respond(query)
+                .map(response -> proof.signedResponse(request.path(), request.body(), response))
+                .orElseGet(() -> WebResponse.json(503, Map.of("error", "The data is not available")));
     }
 }

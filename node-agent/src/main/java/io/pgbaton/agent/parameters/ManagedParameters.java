@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -39,7 +40,7 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
     }
 
     /// Returns why this node cannot use the parameters that `operation` would set.
-    Optional<String> validate(Operation operation) throws IOException, SQLException {
+    public Optional<String> validate(Operation operation, String scratch) throws IOException, SQLException {
         Map<String, String> proposed;
         try {
             proposed = wanted().after(operation);
@@ -47,23 +48,41 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
         List<Difference> changes = file().changesFor(proposed);
-        Optional<String> rejection = new ParameterTrial(server, "proposed-parameters")
-                .rejection(changes, proposed, view.members().size());
-        return rejection.isPresent() ? rejection : LiveParameterCheck.rejection(server, changes);
+        ParameterTrial trial = new ParameterTrial(server, scratch);
+        Optional<String> rejection =
+                trial.rejection(changes, proposed, view.members().size());
+        return rejection.isPresent() ? rejection : LiveParameterCheck.rejection(server, trial.effective(changes));
     }
 
-    /// Returns the edits that are outstanding. A view without a revision, such as that of a removed cluster,
+    /// Returns the edits that are outstanding. A view without a revision, such as that of a new cluster,
     /// changes nothing.
     List<Difference> outstanding() throws IOException {
         return wanted().revision() == 0 ? List.of() : file().changesFor(wanted().values());
     }
 
+    /// Leaves values to the operator that were managed for another cluster or before a major upgrade. The first
+    /// revision would otherwise revert them.
+    void releaseInherited() throws IOException {
+        synchronized (LOCK) {
+            if (wanted().revision() == 0) {
+                file().retain(Set.of());
+            }
+        }
+    }
+
     /// Writes all outstanding edits, or none and returns the reason. `writable` is checked just before the write.
     Optional<String> apply(BooleanSupplier writable) throws IOException {
-        if (wanted().revision() == 0) {
+        // The parameters of a removed or upgraded cluster may not suit this data.
+        if (server.directory()
+                .control()
+                .filter(control -> control.systemId().equals(view.reign().systemId()))
+                .isEmpty()) {
             return Optional.empty();
         }
         synchronized (LOCK) {
+            if (wanted().revision() == 0) {
+                return Optional.empty();
+            }
             ParameterFile.Ledger ledger = file().read();
             if (ledger.failedRevision() == wanted().revision()) {
                 return Optional.of(ledger.failure());

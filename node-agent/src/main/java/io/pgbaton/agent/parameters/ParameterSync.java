@@ -2,23 +2,19 @@ package io.pgbaton.agent.parameters;
 
 import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.Readiness;
-import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +23,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,7 +71,7 @@ public final class ParameterSync implements Runnable {
             ClusterView view = decisions.log().view();
             OperationTask task = view.policy().managedState().task();
             try {
-                if (task != null && decisions.isCaughtUp() && !server.state().isDetached() && isManagedAndRunning()) {
+                if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
                     update(view, task);
                 }
             } catch (IOException | SQLException | RuntimeException e) {
@@ -88,19 +83,8 @@ public final class ParameterSync implements Runnable {
         }
     }
 
-    /// Stays out of elections, and leaves the server of another cluster or another agent alone (rule D2).
     private boolean isManagedAndRunning() {
-        ClusterView view = decisions.log().view();
-        Observation last = server.observer().last();
-        return view.phase() instanceof Phase.Steady
-                && last.state() == ServerState.RUNNING
-                && last.status() != null
-                && !server.isRestoring()
-                && Objects.equals(last.systemId(), view.reign().systemId())
-                && view.member(server.config().node().id())
-                        .filter(member -> Objects.equals(
-                                member.profile().installation(), server.state().installation()))
-                        .isPresent();
+        return server.isManagedAndRunning(decisions.log().view());
     }
 
     private void update(ClusterView view, OperationTask task) throws IOException, SQLException {
@@ -119,6 +103,7 @@ public final class ParameterSync implements Runnable {
             return;
         }
         ManagedParameters parameters = new ManagedParameters(server, view);
+        parameters.releaseInherited();
         // The previous agent process may have stopped between its write and its reload.
         boolean needsReload = inputs.revision() > 0
                 && (processed == null
@@ -128,11 +113,12 @@ public final class ParameterSync implements Runnable {
         clearPendingRestarts(parameters.outstanding(), inputs.pendingRestart());
         Optional<String> problem = parameters.apply(this::isManagedAndRunning);
         if (needsReload && problem.isEmpty()) {
-            reload();
+            server.reloadAndWait();
         }
         boolean proposed =
                 task.operation().action().changesParameters() && !task.stage().isFinished() && task.work() == null;
-        Optional<String> rejection = proposed ? parameters.validate(task.operation()) : Optional.empty();
+        Optional<String> rejection =
+                proposed ? parameters.validate(task.operation(), "proposed-parameters") : Optional.empty();
         vitals.reconcile();
         Optional<ServerVitals> fresh = current();
         if (fresh.isPresent()) {
@@ -172,22 +158,13 @@ public final class ParameterSync implements Runnable {
                     String active = SettingQuery.current(connection, change.name());
                     if (!active.equals(change.from())) {
                         server.directory().autoConf().set(Map.of(change.name(), active));
-                        reload();
+                        server.reloadAndWait();
                         // An idle session reads the files only at its next query.
                         vitals.reconcile();
                     }
                 }
             }
         }
-    }
-
-    /// A new session shows that the postmaster has handled the signal.
-    private void reload() throws IOException, SQLException {
-        Postgres.Outcome outcome = server.postgres().reload();
-        if (!outcome.done()) {
-            throw new IOException(outcome.message());
-        }
-        server.postgres().connect(server.config().timing().hang()).close();
     }
 
     private Optional<ServerVitals> current() {

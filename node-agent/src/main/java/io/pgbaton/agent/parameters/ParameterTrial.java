@@ -4,6 +4,7 @@ import io.pgbaton.agent.clone.DirectoryTrees;
 import io.pgbaton.agent.config.ManagedSettings;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.ShellWords;
@@ -24,12 +25,14 @@ import java.util.stream.Collectors;
 
 /// Tests changes with this node's PostgreSQL programs and configuration, without touching the server.
 /// PostgreSQL reads `postgresql.auto.conf` from `data_directory`, which is pointed at a scratch directory.
-final class ParameterTrial {
+public final class ParameterTrial {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// From this version on, `postgres -C shared_memory_size` also checks combinations and loads the libraries.
     private static final int COMPUTES_MEMORY = 15;
+
+    private static final int UNRESERVED_CONNECTIONS = 17;
 
     private static final Pattern MESSAGE = Pattern.compile(
             "(?:LOG|FATAL|HINT|postgres): +(?!configuration file )(.*?)(?: in file \".*)?$", Pattern.MULTILINE);
@@ -40,7 +43,7 @@ final class ParameterTrial {
     private final Path scratch;
 
     /// Trials that run at the same time need different values of `name`.
-    ParameterTrial(ServerContext server, String name) throws IOException {
+    public ParameterTrial(ServerContext server, String name) throws IOException {
         this.server = server;
         this.programs = LocalPostgres.programs(server.config());
         this.scratch = server.state().path().resolve(name);
@@ -78,8 +81,10 @@ final class ParameterTrial {
                 problem = startProblem("-c", "shared_preload_libraries=" + sessionLibraries);
             }
             return problem.or(() -> changes.stream()
-                    .map(Difference::name)
-                    .flatMap(name -> shortage(name, members).stream())
+                    .flatMap(change ->
+                            shortage(change.name(), members)
+                                    .or(() -> harm(change, wanted.containsKey(change.name())))
+                                    .stream())
                     .findFirst());
         } finally {
             DirectoryTrees.delete(scratch);
@@ -96,15 +101,46 @@ final class ParameterTrial {
                 : rules.refusal(name, value);
     }
 
-    private void prepare(List<Difference> changes) throws IOException {
+    /// Returns why the server would not start with its current files. No library is loaded, because some need the data.
+    public Optional<String> problemOfFiles() throws IOException {
+        try {
+            prepare(List.of());
+            return startProblem("-c", "shared_preload_libraries=");
+        } finally {
+            DirectoryTrees.delete(scratch);
+        }
+    }
+
+    /// Replaces each removal by the value that the other files or the default would then give.
+    List<Difference> effective(List<Difference> changes) throws IOException {
+        try {
+            prepare(changes);
+            return changes.stream()
+                    .map(change -> change.to() != null || change.name().contains(".")
+                            ? change
+                            : new Difference(change.name(), change.from(), text(change.name())))
+                    .toList();
+        } finally {
+            DirectoryTrees.delete(scratch);
+        }
+    }
+
+    /// Creates a private directory with the files that PostgreSQL reads before any data.
+    public static void createScratch(DataDirectory data, Path scratch) throws IOException {
         DirectoryTrees.delete(scratch);
         Files.createDirectories(
                 scratch.resolve("global"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        for (String file : List.of("PG_VERSION", "global/pg_control", "postgresql.auto.conf")) {
-            if (Files.exists(server.directory().path().resolve(file))) {
-                Files.copy(server.directory().path().resolve(file), scratch.resolve(file));
-            }
+        for (String file : List.of("PG_VERSION", "global/pg_control")) {
+            Files.copy(data.path().resolve(file), scratch.resolve(file));
+        }
+    }
+
+    private void prepare(List<Difference> changes) throws IOException {
+        createScratch(server.directory(), scratch);
+        Path autoConf = server.directory().path().resolve("postgresql.auto.conf");
+        if (Files.exists(autoConf)) {
+            Files.copy(autoConf, scratch.resolve(autoConf.getFileName()));
         }
         ParameterFile.edit(new DataDirectory(scratch).autoConf(), changes);
     }
@@ -138,9 +174,15 @@ final class ParameterTrial {
 
     /// Keeps room for the standbys, a clone, the agent's sessions and two WAL segments.
     private Optional<String> shortage(String name, int members) {
-        int minimum = switch (name) {
+        if (name.endsWith("reserved_connections")) {
+            return shortage("max_connections", members);
+        }
+        long minimum = switch (name) {
             case "max_wal_senders", "max_replication_slots" -> members + 1;
-            case "max_connections" -> 20;
+            case "max_connections" ->
+                UNRESERVED_CONNECTIONS
+                        + number(show("superuser_reserved_connections")).orElse(0L)
+                        + number(show("reserved_connections")).orElse(0L);
             case "min_wal_size", "max_wal_size" -> 32;
             default -> 0;
         };
@@ -149,6 +191,37 @@ final class ParameterTrial {
                 : number(show(name))
                         .filter(value -> value < minimum)
                         .map(_ -> name + " must be at least " + minimum + " in this cluster");
+    }
+
+    /// Judges the values as PostgreSQL reads them, whatever their spelling and unit.
+    private Optional<String> harm(Difference change, boolean managed) {
+        String name = change.name();
+        if (name.startsWith("archive_")
+                && !name.equals("archive_timeout")
+                && !text("archive_mode").equals("off")
+                && text("archive_command").isEmpty()
+                && text("archive_library").isEmpty()) {
+            return Optional.of("archive_mode needs an archive_command or an archive_library, or WAL fills the disk");
+        }
+        if (!rules.hasHarmfulValues(name) || !(managed || name.equals("archive_mode"))) {
+            return Optional.empty();
+        }
+        return rules.harm(
+                name,
+                new InheritedSettings(server.config(), server.directory(), programs).configured(name),
+                text(name));
+    }
+
+    /// Returns an empty string if this version lacks the parameter.
+    private String text(String name) {
+        PostgresPrograms.Result result = show(name);
+        return result.succeeded()
+                ? result.output()
+                        .lines()
+                        .filter(line -> !line.matches(".*\\b(LOG|WARNING|HINT|DETAIL):  .*"))
+                        .findFirst()
+                        .orElse("")
+                : "";
     }
 
     /// TLS is disabled because relative paths do not resolve in the scratch directory.

@@ -23,15 +23,17 @@ final class ReachProbe {
     private final AgentConfig.Node self;
     private final Sessions sessions;
     private final PeerHttp http;
+    private final String replicationUser;
 
     ReachProbe(AgentConfig config, PeerHttp http) {
         this.self = config.node();
         this.sessions = Sessions.of(config);
         this.http = http;
+        this.replicationUser = config.server().replication().user();
     }
 
     /// Logs in with this agent's credentials, because an open port does not prove that the server accepts the
-    /// connection.
+    /// connection. A server that can become the primary must also accept replication.
     Reach.Way toServer(ClusterView.Member member) {
         Optional<Conninfo> server = member.node().equals(self.id())
                 ? Optional.of(self.conninfo())
@@ -40,6 +42,12 @@ final class ReachProbe {
             return Reach.Way.blocked("its conninfo has no host and port");
         }
         try (Connection _ = sessions.open(server.get(), TIMEOUT)) {
+            if (!self.witness()
+                    && !member.node().equals(self.id())
+                    && member.profile().election().priority() > 0) {
+                sessions.openReplication(server.get().with("user", replicationUser), TIMEOUT)
+                        .close();
+            }
             return Reach.Way.OPEN;
         } catch (SQLException e) {
             return Reach.Way.blocked(ErrorLine.of(e));

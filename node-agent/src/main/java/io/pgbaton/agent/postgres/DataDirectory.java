@@ -13,7 +13,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -180,15 +182,17 @@ public final class DataDirectory {
         }
     }
 
-    /// Returns the file systems of the data directory and `pg_wal`, or an empty list on error.
-    public List<ServerVitals.Volume> volumes() {
+    /// Returns the file systems of the data directory, `pg_wal` and the agent's `state`, or none on error.
+    public List<ServerVitals.Volume> volumes(Path state) {
         try {
-            FileStore data = Files.getFileStore(path);
-            FileStore wal = Files.getFileStore(wal());
-            ServerVitals.Volume first = new ServerVitals.Volume("data", data.getUsableSpace(), data.getTotalSpace());
-            return wal.equals(data)
-                    ? List.of(first)
-                    : List.of(first, new ServerVitals.Volume("pg_wal", wal.getUsableSpace(), wal.getTotalSpace()));
+            Map<FileStore, ServerVitals.Volume> volumes = new LinkedHashMap<>();
+            for (Map.Entry<String, Path> each :
+                    List.of(Map.entry("data", path), Map.entry("pg_wal", wal()), Map.entry("state", state))) {
+                FileStore store = Files.getFileStore(each.getValue());
+                volumes.putIfAbsent(
+                        store, new ServerVitals.Volume(each.getKey(), store.getUsableSpace(), store.getTotalSpace()));
+            }
+            return List.copyOf(volumes.values());
         } catch (IOException e) {
             return List.of();
         }

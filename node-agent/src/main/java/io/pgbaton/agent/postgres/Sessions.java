@@ -2,26 +2,36 @@ package io.pgbaton.agent.postgres;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.state.FileErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Opens connections with timeouts and the agent's [SessionSettings].
 public final class Sessions {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
     private static final int NEWEST = Integer.MAX_VALUE;
     private static final String REJECTED = "08004";
     private static final String INVALID_AUTHORIZATION = "28000";
+    private static final String INVALID_PASSWORD = "28P01";
 
     private final Optional<Path> configured;
     private final IntSupplier assumedMajor;
+    private final Supplier<PasswordHistory> history;
     private volatile @Nullable SessionSettings accepted;
 
     /// Assumes that servers have the version of the local data directory. Without one, the version is detected on
@@ -30,20 +40,22 @@ public final class Sessions {
         DataDirectory directory = new DataDirectory(config.server().dataDirectory());
         return new Sessions(
                 config.server().replication().passfile(),
-                () -> directory.majorVersion().orElse(NEWEST));
+                () -> directory.majorVersion().orElse(NEWEST),
+                () -> PasswordHistory.read(config.local().stateDirectory()));
     }
 
     public Sessions(Optional<Path> configured) {
-        this(configured, () -> NEWEST);
+        this(configured, () -> NEWEST, () -> PasswordHistory.NONE);
     }
 
-    private Sessions(Optional<Path> configured, IntSupplier assumedMajor) {
+    private Sessions(Optional<Path> configured, IntSupplier assumedMajor, Supplier<PasswordHistory> history) {
+        this.history = history;
         this.assumedMajor = assumedMajor;
         this.configured = configured;
     }
 
     /// The configured password file takes precedence over the one in `server`, as in `primary_conninfo`.
-    private Path passfileFor(Conninfo server) {
+    public Path passfileFor(Conninfo server) {
         return configured
                 .or(() -> server.get("passfile").map(Path::of))
                 .or(() -> Optional.ofNullable(System.getenv("PGPASSFILE")).map(Path::of))
@@ -76,7 +88,60 @@ public final class Sessions {
         return connect(server, properties, SessionSettings::applyTo);
     }
 
+    /// Returns the entries of the password file for `server`, starting with the one that libpq uses.
+    public Stream<String> passwordsFor(Conninfo server) {
+        return Stream.of(server.database(), "replication")
+                .flatMap(database -> Passfile.matching(passfileFor(server), withoutHostAddress(server), database))
+                .distinct();
+    }
+
+    public void storePassword(Conninfo server, String password) throws IOException {
+        Passfile.put(passfileFor(server), withoutHostAddress(server), password);
+    }
+
+    /// After a rotation, a rejected login is repeated with the other known passwords. The one that works goes into the
+    /// password file, where the WAL receiver and PostgreSQL's programs read it.
     private Connection connect(
+            Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> applySettings)
+            throws SQLException {
+        try {
+            return logIn(server, properties, applySettings);
+        } catch (SQLException rejected) {
+            List<String> rotated = INVALID_PASSWORD.equals(rejected.getSQLState())
+                    ? history.get().of(server.user())
+                    : List.of();
+            String tried = properties.getProperty("password");
+            List<String> others = rotated.isEmpty()
+                    ? List.of()
+                    : Stream.concat(rotated.stream(), passwordsFor(server))
+                            .distinct()
+                            .filter(password -> !password.equals(tried))
+                            .toList();
+            for (String password : others) {
+                properties.setProperty("password", password);
+                try {
+                    Connection connection = logIn(server, properties, applySettings);
+                    remember(server, password);
+                    return connection;
+                } catch (SQLException e) {
+                    if (!INVALID_PASSWORD.equals(e.getSQLState())) {
+                        throw e;
+                    }
+                }
+            }
+            throw rejected;
+        }
+    }
+
+    private void remember(Conninfo server, String password) {
+        try {
+            storePassword(server, password);
+        } catch (IOException e) {
+            LOG.warn("Failed to update the password in {}: {}", passfileFor(server), FileErrors.describe(e));
+        }
+    }
+
+    private Connection logIn(
             Conninfo server, Properties properties, BiFunction<SessionSettings, Conninfo, Conninfo> applySettings)
             throws SQLException {
         SessionSettings tried = settings();

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.rejoin;
 
+import io.pgbaton.agent.access.PasswordRotation;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RejoinRecord;
@@ -210,6 +211,7 @@ public final class StandbyMoves {
     }
 
     public MoveResult copy(Move.Clone move) {
+        new PasswordRotation(server, cluster.peers(), cluster.decisions().log().view()).catchUp();
         if (CloneOptions.replacesData(move.options())) {
             cluster.decisions().takeReinit().ifPresent(reinit::run);
             return MoveResult.DONE;

@@ -13,6 +13,7 @@ import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -65,6 +66,10 @@ public final class HeartbeatPublisher implements Runnable {
         }
 
         default @Nullable AgentReport agent() {
+            return null;
+        }
+
+        default @Nullable Fitness fitness() {
             return null;
         }
 

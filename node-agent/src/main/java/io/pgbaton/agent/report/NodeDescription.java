@@ -59,6 +59,7 @@ final class NodeDescription {
                 details.condition(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),
                 details.parameters(),
-                details.agent());
+                details.agent(),
+                details.fitness());
     }
 }

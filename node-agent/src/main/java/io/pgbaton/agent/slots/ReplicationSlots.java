@@ -9,6 +9,7 @@ import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ReadinessQuery;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.SessionQuery;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.postgres.UnloggedRelations;
@@ -65,7 +66,7 @@ public final class ReplicationSlots implements Runnable {
     private @Nullable Connection session;
     private volatile @Nullable Long archiveReady;
     private volatile @Nullable Readiness readiness;
-    private final UnloggedRelations unlogged;
+    private UnloggedRelations unlogged;
     private String lastFailure = "";
 
     public ReplicationSlots(ServerContext server, DecisionLogState decisions) {
@@ -115,6 +116,21 @@ public final class ReplicationSlots implements Runnable {
             }
             Pause.millis(INTERVAL.toMillis());
         }
+    }
+
+    /// Lends the session for short queries. It keeps working after the agent's role was locked out.
+    public synchronized <T> T query(SessionQuery<T> query) throws SQLException {
+        if (session != null && !session.isValid(Math.toIntExact(INTERVAL.toSeconds()))) {
+            closeSession();
+        }
+        return query.run(session());
+    }
+
+    /// Runs one check without any cached value.
+    public synchronized void refresh() {
+        archiveReady = server.directory().archiveReady().orElse(null);
+        unlogged = new UnloggedRelations(server.directory());
+        reconcile();
     }
 
     /// Runs one check, which also updates [#readiness].
@@ -206,7 +222,7 @@ public final class ReplicationSlots implements Runnable {
         return new ReadinessQuery.HostFacts(
                 archiveReady,
                 server.directory().walBytesFree(),
-                server.directory().volumes(),
+                server.directory().volumes(server.state().path()),
                 server.config().server().replication().slots(),
                 LogicalSlotCopies.patterns(server),
                 StandbyMinimums.namesNotIn(server.config().server().ctlOptions()),
