@@ -67,6 +67,7 @@ export function openDialog({ title, text, fields = [], button, check, act }) {
   let typing;
   form.addEventListener("input", () => {
     clearTimeout(typing);
+    asked++;
     go.disabled = true;
     typing = setTimeout(tryOut, CHECK_AFTER_MS);
   });

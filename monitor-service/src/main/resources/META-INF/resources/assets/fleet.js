@@ -1,6 +1,7 @@
 // The page of the fleet: which clusters are wanted, in which order, and what is wrong with them.
 import { get, keepInAddress } from "./api.js";
 import { el, say, sign } from "./dom.js";
+import { showReadiness } from "./fleet-readiness.js";
 import { listen } from "./live.js";
 import { ClusterMap } from "./map.js";
 
@@ -61,6 +62,7 @@ function show() {
   const found = [...clusters.values()].filter((one) => words.every((word) => one.text.includes(word)));
   count(found);
   const wanted = found.filter(isWanted).sort(ORDERS[controls.sort.value]);
+  showReadiness(wanted);
   const isLarge = map.choose(grouped(wanted, controls.group.value));
   // large cells say themselves what is wrong
   showWrong(isLarge ? [] : wanted.filter((one) => one.health !== WELL).sort(ORDERS.health));

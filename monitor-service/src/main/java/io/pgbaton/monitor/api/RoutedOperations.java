@@ -25,6 +25,7 @@ final class RoutedOperations {
             GET    /api/v1/operations/{id}                    getOperation        Failover  Get the progress of an operation
             POST   /api/v1/operations/{id}/signals            signalOperation     Failover  Pause, resume, skip or cancel: {"signal":"pause"}
             GET    /api/v1/parameters?name&labels&location&host listParameters    Failover  List the managed PostgreSQL parameters and their history
+            GET    /api/v1/hba?name&labels&location&host        listClientAccess  Failover  List the managed pg_hba.conf and pg_ident.conf rules and their history
             GET    /api/v1/policies?name&labels&location&host   listPolicies      Failover  List the failover policies
             GET    /api/v1/ownership                          getOwnership        Failover  Get the assignment of clusters to failover service instances
             GET    /api/v1/deliveries?limit&before&since&event&cluster&state&target listDeliveries Notifier List notification deliveries, newest first

@@ -1,10 +1,14 @@
 package io.pgbaton.monitor.diagnose;
 
+import static io.pgbaton.contracts.Reason.FAILOVER_MANUAL;
+import static io.pgbaton.contracts.Reason.LAG_ABOVE_LIMIT;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.assessment.Candidate;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.monitor.diagnose.check.ClusterDetached;
 import io.pgbaton.monitor.diagnose.check.ClusterFinding;
 import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
@@ -15,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// @param expectedMillis the expected write downtime; null if no automatic failover would happen
 /// @param expectedLossBytes the expected WAL loss, 0 with synchronous replication; null without a successor, or
 ///   while the primary's WAL position is unknown
+/// @param lossless whether synchronous replication protects every acknowledged commit
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClusterReadiness(
         int score,
         List<Reason> reasons,
         @Nullable Long expectedMillis,
-        @Nullable Long expectedLossBytes) {
+        @Nullable Long expectedLossBytes,
+        boolean lossless) {
 
     private static final int MAX_SCORE = 100;
 
@@ -49,7 +54,7 @@ public record ClusterReadiness(
     ///
     /// @param points the size of the deduction, 1 to 100
     /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed`,
-    ///   `successor_too_far_behind`, `failover_manual` or `synchronous_successor_missing`
+    ///   `successor_too_far_behind`, `successor_unfit`, `failover_manual` or `synchronous_successor_missing`
     public record Reason(int points, String finding, String sentence) {
 
         private static Reason of(ClusterFinding found) {
@@ -69,16 +74,20 @@ public record ClusterReadiness(
             ClusterSnapshot now, List<ClusterFinding> findings, FailoverParameters configured) {
         FailoverParameters settings = configured.overriddenBy(now.view().policy());
         if (now.isStale() || now.view().policy().detached() != null) {
-            return new ClusterReadiness(0, deductions(findings), null, null);
+            return new ClusterReadiness(0, deductions(findings), null, null, false);
         }
-        Optional<Successor> successor = Successor.of(now);
+        Successor successor = Successor.of(now, settings.maximumLagBytes());
         List<Reason> blockers = blockers(now, successor, settings);
         List<Reason> reasons = new ArrayList<>(blockers);
         reasons.addAll(deductions(findings));
-        if (successor.isEmpty()
+        successor
+                .unfit()
+                .ifPresent(_ ->
+                        reasons.add(new Reason(MAX_SCORE, "successor_unfit", "No standby is fit to be the primary.")));
+        if (successor.best().isEmpty()
                 && (now.view().phase() instanceof Phase.Steady || now.view().wasRemoved())
                 && reasons.stream().noneMatch(reason -> reason.finding().equals(NO_STANDBY))) {
-            reasons.add(whyNoSuccessor(now));
+            reasons.add(whyNoSuccessor(now, successor));
         }
         reasons.sort(Comparator.comparingInt(Reason::points).reversed());
         int totalPenalty = reasons.stream().mapToInt(Reason::points).sum();
@@ -87,8 +96,32 @@ public record ClusterReadiness(
         return new ClusterReadiness(
                 Math.max(0, MAX_SCORE - totalPenalty),
                 List.copyOf(reasons),
-                automatic ? successor.map(next -> millis(next, settings)).orElse(null) : null,
-                successor.flatMap(next -> loss(now, next)).orElse(null));
+                automatic ? successor.best().map(next -> millis(next, settings)).orElse(null) : null,
+                (successor.lossless() ? successor.best().map(_ -> 0L) : successor.missingBytes(now)).orElse(null),
+                successor.lossless());
+    }
+
+    /// Returns whether the cluster would survive the loss of its primary's host, without evaluating any finding.
+    public static ClusterStatus.Outlook outlook(ClusterSnapshot now, FailoverParameters configured) {
+        ClusterPolicy policy = now.view().policy();
+        List<String> obstacles = new ArrayList<>();
+        if (now.isStale() || now.isViewMissing()) {
+            obstacles.add("The cluster's state is unknown.");
+        } else if (policy.detached() != null) {
+            obstacles.add("The cluster is detached.");
+        } else if (!(now.view().phase() instanceof Phase.Steady)) {
+            obstacles.add("The cluster has no established primary.");
+        } else {
+            FailoverParameters settings = configured.overriddenBy(policy);
+            Successor successor = Successor.of(now, settings.maximumLagBytes());
+            blockers(now, successor, settings).forEach(blocker -> obstacles.add(blocker.sentence()));
+            successor.unfit().ifPresent(why -> obstacles.add(why + "."));
+            if (successor.best().isEmpty()) {
+                obstacles.add(whyNoSuccessor(now, successor).sentence());
+            }
+        }
+        return new ClusterStatus.Outlook(
+                obstacles.isEmpty(), obstacles, policy.managedState().drill());
     }
 
     /// Unprotected logical slots are deducted once, because their number does not affect a failover.
@@ -108,15 +141,19 @@ public record ClusterReadiness(
         return deductions;
     }
 
-    private static Reason whyNoSuccessor(ClusterSnapshot now) {
-        List<NodeId> standbys = now.promotableStandbys();
-        if (!standbys.isEmpty() && standbys.stream().noneMatch(node -> Successor.isAutomatic(now, node))) {
+    private static Reason whyNoSuccessor(ClusterSnapshot now, Successor successor) {
+        if (successor.reason() == FAILOVER_MANUAL) {
             return new Reason(
                     BLOCKED_PENALTY,
                     "failover_manual",
                     "Every standby that can be promoted has failover=manual, so an operator must promote one.");
         }
-        return standbys.isEmpty() || Successor.synchronousSet(now).isEmpty()
+        return now.promotableStandbys().isEmpty()
+                        || now.view()
+                                .policy()
+                                .commitsWaitFor()
+                                .filter(set -> set.required() > 0)
+                                .isEmpty()
                 ? new Reason(MAX_SCORE, NO_STANDBY, "No standby can be promoted.")
                 : new Reason(
                         MAX_SCORE,
@@ -125,8 +162,7 @@ public record ClusterReadiness(
     }
 
     /// Returns the conditions other than findings that block an automatic failover.
-    private static List<Reason> blockers(
-            ClusterSnapshot now, Optional<Successor> successor, FailoverParameters settings) {
+    private static List<Reason> blockers(ClusterSnapshot now, Successor successor, FailoverParameters settings) {
         List<Reason> blockers = new ArrayList<>();
         ClusterPolicy policy = now.view().policy();
         policy.paused()
@@ -144,12 +180,15 @@ public record ClusterReadiness(
                         "The last failover was less than %d min ago and must be acknowledged before the next one."
                                 .formatted(settings.minimumInterval().toMinutes()))));
         successor
-                .filter(next -> next.missingBytes() > settings.maximumLagBytes() && !Successor.hasAllCommits(now))
+                .best()
+                .filter(_ -> successor.reason() == LAG_ABOVE_LIMIT)
                 .ifPresent(next -> blockers.add(new Reason(
                         MAX_SCORE,
                         "successor_too_far_behind",
                         "The best standby, %s, is missing %s of WAL, which exceeds the maximum lag for automatic failover."
-                                .formatted(now.name(next.node()), SizeText.of(next.missingBytes())))));
+                                .formatted(
+                                        now.name(next.node()),
+                                        SizeText.of(successor.missingBytes(now).orElse(0L))))));
         return blockers;
     }
 
@@ -157,14 +196,10 @@ public record ClusterReadiness(
         return Duration.between(last.at(), now.asOf()).compareTo(settings.minimumInterval()) < 0;
     }
 
-    private static long millis(Successor next, FailoverParameters settings) {
-        return settings.detectionMillis() + AFTER_LEASE_MILLIS + next.unreplayedBytes() / REPLAY_BYTES_PER_MILLISECOND;
-    }
-
-    private static Optional<Long> loss(ClusterSnapshot now, Successor next) {
-        return Successor.hasAllCommits(now)
-                ? Optional.of(0L)
-                : now.primaryWritten().map(_ -> next.missingBytes());
+    private static long millis(Candidate next, FailoverParameters settings) {
+        return settings.detectionMillis()
+                + AFTER_LEASE_MILLIS
+                + next.position().leftToReplay() / REPLAY_BYTES_PER_MILLISECOND;
     }
 
     private static int penalty(String finding, Severity severity) {

@@ -20,6 +20,7 @@ import io.pgbaton.monitor.diagnose.check.LogicalSlotUnprotected;
 import io.pgbaton.monitor.diagnose.check.LongPause;
 import io.pgbaton.monitor.diagnose.check.NoElectableStandby;
 import io.pgbaton.monitor.diagnose.check.NoPrimary;
+import io.pgbaton.monitor.diagnose.check.NodeDefects;
 import io.pgbaton.monitor.diagnose.check.NodeSilent;
 import io.pgbaton.monitor.diagnose.check.NotRegistered;
 import io.pgbaton.monitor.diagnose.check.ParametersNotApplied;
@@ -88,6 +89,8 @@ public record Diagnosis(List<ClusterFinding> findings) {
             new SynchronousDegraded(),
             new NoElectableStandby(),
             new PromotionBlocked(),
+            NodeDefects.UNFIT,
+            NodeDefects.AT_RISK,
             new PoolerNotControlled(),
             new LogicalSlotUnprotected(),
             new SlotRetainsWal(),

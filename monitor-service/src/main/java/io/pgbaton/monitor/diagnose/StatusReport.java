@@ -39,7 +39,8 @@ public final class StatusReport {
                 diagnosis.health(),
                 standing,
                 now.view().primary().orElse(null),
-                nodes);
+                nodes,
+                ClusterReadiness.outlook(now, FailoverParameters.DEFAULTS));
     }
 
     private static NodeStatus nodeStatus(ClusterSnapshot now, NodeId node) {

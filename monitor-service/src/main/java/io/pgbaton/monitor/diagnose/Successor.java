@@ -1,73 +1,93 @@
 package io.pgbaton.monitor.diagnose;
 
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CandidateRanking;
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.Disqualification;
+import io.pgbaton.assessment.ElectionInitiator;
+import io.pgbaton.assessment.RankingResult;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
-import io.pgbaton.contracts.id.Lsn;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongFunction;
 
-/// The standby most likely to be promoted: the one that has received the most WAL.
+/// The result of the failover service's ranking for the standbys' last heartbeats, if the primary's host failed.
 ///
-/// @param missingBytes WAL that the primary has written and the standby has not received, by their last heartbeats
-/// @param unreplayedBytes WAL that the standby has received and must replay before it accepts writes
-record Successor(NodeId node, long missingBytes, long unreplayedBytes) {
+/// @param best the standby that would win if there were no lag limit
+/// @param lossless whether synchronous replication proves that the winner has every acknowledged commit
+/// @param unfit the defect of the winner, if no eligible standby is fit
+record Successor(Reason reason, Optional<Candidate> best, boolean lossless, Optional<String> unfit) {
 
-    /// Returns empty if no standby can be promoted automatically.
-    static Optional<Successor> of(ClusterSnapshot now) {
-        Optional<ClusterPolicy.Synchronous> synchronous = synchronousSet(now);
-        return now.promotableStandbys().stream()
-                .filter(node -> isAutomatic(now, node))
-                .filter(node -> synchronous.isEmpty() || (synchronous.get().has(node) && hasAllCommits(now)))
-                .flatMap(node -> now.node(node).wal().map(wal -> of(now, node, wal)).stream())
-                .min(Comparator.comparingLong(Successor::missingBytes).thenComparingLong(Successor::unreplayedBytes));
-    }
-
-    static boolean isAutomatic(ClusterSnapshot now, NodeId node) {
-        return now.view()
-                .member(node)
-                .filter(member -> member.profile().election().automatic())
-                .isPresent();
-    }
-
-    private static Successor of(ClusterSnapshot now, NodeId node, Heartbeat.Wal wal) {
-        Lsn received = furthest(wal);
-        long missing = received == null
-                ? 0
-                : now.primaryWritten()
-                        .map(written -> written.bytesAheadOf(received))
-                        .orElse(0L);
-        long unreplayed = received == null || wal.replayed() == null ? 0 : received.bytesAheadOf(wal.replayed());
-        return new Successor(node, missing, unreplayed);
-    }
-
-    /// After a restart, PostgreSQL reports the start of the segment as the received position, which may be behind
-    /// the replayed position.
-    private static @Nullable Lsn furthest(Heartbeat.Wal wal) {
-        if (wal.received() == null || wal.replayed() == null) {
-            return wal.received() == null ? wal.replayed() : wal.received();
+    static Successor of(ClusterSnapshot now, long maximumLag) {
+        ClusterView view = now.view();
+        List<ClusterPolicy.Synchronous> sets = view.policy().commitsWaitFor().filter(set -> set.required() > 0).stream()
+                .toList();
+        List<Candidate> voters = view.members().stream()
+                .filter(member -> member.electable() || sets.stream().anyMatch(set -> set.has(member.node())))
+                .flatMap(member -> response(now, member).stream())
+                .toList();
+        CommitProof proof = new CommitProof(sets, voters);
+        Map<NodeId, Disqualification> excluded = new HashMap<>();
+        for (Candidate voter : voters) {
+            Disqualification.byOrders(view, voter.node(), false)
+                    .or(() -> now.node(voter.node()).promotionBlocker().map(_ -> Disqualification.PROMOTION_BLOCKED))
+                    .or(() -> proof.excludesAtAnyPosition(voter)
+                            ? Optional.of(Disqualification.NOT_SYNCHRONOUS)
+                            : Optional.empty())
+                    .ifPresent(why -> excluded.put(voter.node(), why));
         }
-        return Lsn.furthest(wal.received(), wal.replayed());
+        String location = view.primary()
+                .flatMap(now::profile)
+                .map(profile -> profile.election().location())
+                .orElse("");
+        LongFunction<CandidateRanking> ranking = limit -> new CandidateRanking(
+                limit, now.primaryWritten(), location, new ElectionInitiator.Automatic(), excluded);
+        CandidateRanking rules = ranking.apply(sets.isEmpty() ? maximumLag : Long.MAX_VALUE);
+        RankingResult result = rules.rank(voters);
+        // Heartbeats are not simultaneous, so under load every standby leads at times.
+        Optional<String> unfit = result.chosen()
+                .filter(winner -> winner.defect() != null
+                        && rules.rank(voters.stream()
+                                        .filter(voter -> voter.defect() == null)
+                                        .toList())
+                                .chosen()
+                                .isEmpty())
+                .flatMap(winner -> now.fitness().obstacleToPromotion(winner.node()));
+        return new Successor(
+                result.reason(),
+                result.chosen()
+                        .or(() -> ranking.apply(Long.MAX_VALUE).rank(voters).chosen()),
+                !sets.isEmpty() && !proof.isMissing(),
+                unfit);
     }
 
-    /// Whether every acknowledged commit is on an electable standby, so that a failover loses no data.
-    static boolean hasAllCommits(ClusterSnapshot now) {
-        return synchronousSet(now)
-                .filter(set -> reachable(now, set) >= set.quorum())
-                .isPresent();
+    private static Optional<Candidate> response(ClusterSnapshot now, ClusterView.Member member) {
+        NodeId node = member.node();
+        return now.node(node)
+                .heartbeat()
+                .filter(last -> !now.view().isPrimary(node)
+                        && now.servers().contains(node)
+                        && last.servesAs(Role.STANDBY)
+                        && !now.replay(node).isRestore())
+                .flatMap(Candidate::positionIn)
+                .map(position -> new Candidate(
+                        node,
+                        member.profile(),
+                        position,
+                        false,
+                        false,
+                        now.fitness().worst(node).orElse(null)));
     }
 
-    /// Returns the standbys that commits wait for. Only one of them can be promoted automatically (rule F5).
-    static Optional<ClusterPolicy.Synchronous> synchronousSet(ClusterSnapshot now) {
-        return now.view().policy().commitsWaitFor().filter(set -> set.required() > 0);
-    }
-
-    private static long reachable(ClusterSnapshot now, ClusterPolicy.Synchronous set) {
-        return set.standbys().stream()
-                .filter(node -> now.isReporting(node) && now.node(node).serves(Role.STANDBY))
-                .count();
+    /// Returns the WAL that the primary has written and the best standby has not received.
+    Optional<Long> missingBytes(ClusterSnapshot now) {
+        return best.flatMap(standby -> now.primaryWritten().map(written -> written.bytesAheadOf(standby.furthest())));
     }
 }

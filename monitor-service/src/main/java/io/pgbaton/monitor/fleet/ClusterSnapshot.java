@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.fleet;
 
+import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -172,6 +173,13 @@ public final class ClusterSnapshot {
             servers = known;
         }
         return known;
+    }
+
+    public FitnessAssessment fitness() {
+        return new FitnessAssessment(
+                view(),
+                node -> Optional.ofNullable(node(node).description())
+                        .filter(_ -> servers().contains(node)));
     }
 
     /// Returns the server's vitals, or empty if the node is not reporting.

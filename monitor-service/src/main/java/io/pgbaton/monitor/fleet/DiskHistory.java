@@ -15,8 +15,8 @@ public final class DiskHistory {
     private static final int INTERVAL_SECONDS = 300;
     private static final int MAX_SAMPLES = 12;
     private static final int MIN_SPAN_SECONDS = 1_800;
-    /// Values per sample: the time, and the free bytes on the data and WAL volumes.
-    private static final int WIDTH = 3;
+    /// Values per sample: the time, and the free bytes on up to three volumes.
+    private static final int WIDTH = 4;
 
     private final long[] samples;
 
@@ -35,6 +35,7 @@ public final class DiskHistory {
         more[more.length - WIDTH] = at.getEpochSecond();
         more[more.length - WIDTH + 1] = data;
         more[more.length - WIDTH + 2] = free(vitals, 1);
+        more[more.length - WIDTH + 3] = free(vitals, 2);
         return new DiskHistory(more);
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.live;
 
+import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
@@ -26,7 +27,8 @@ public record ClusterSummary(
         String primary,
         List<String> locations,
         Map<String, String> labels,
-        String issue) {
+        String issue,
+        ClusterStatus.Outlook failover) {
 
     /// Lag changes constantly, so it is rounded to avoid needless updates of the web UI.
     private static final int SIGNIFICANT_BITS = 3;
@@ -50,7 +52,8 @@ public record ClusterSummary(
                         .sorted()
                         .toList(),
                 now.view().labels(),
-                diagnosis.messages().stream().findFirst().orElse(""));
+                diagnosis.messages().stream().findFirst().orElse(""),
+                ClusterReadiness.outlook(now, settings));
     }
 
     static long rounded(long lagBytes) {

@@ -4,7 +4,7 @@ package io.pgbaton.monitor.proxy;
 enum ProxiedService {
     FAILOVER(
             "failover service",
-            "/api/v1/(clusters/[^/]+/(view|explanations|what-if|requests)|requests/[^/]+|ownership|parameters|operations(/.*)?)"),
+            "/api/v1/(clusters/[^/]+/(view|explanations|what-if|requests)|requests/[^/]+|ownership|parameters|hba|policies|operations(/.*)?)"),
     NOTIFIER("notifier", "/api/v1/(deliveries|incidents|silences|targets|subscriptions)(/.*)?");
 
     private final String title;

@@ -2,6 +2,7 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
@@ -30,7 +31,11 @@ public record ClusterPage(
             List<String> issues) {}
 
     /// The failover readiness: the score, its deductions, and in `cost` the expected downtime and data loss.
-    public record Forecast(int score, List<Reason> reasons, String cost) {}
+    public record Forecast(
+            int score,
+            List<Reason> reasons,
+            String cost,
+            @Nullable DrillResult drill) {}
 
     /// A deduction from the score. `finding` is empty if there is no finding to link to.
     public record Reason(int points, String sentence, String finding) {
@@ -48,7 +53,9 @@ public record ClusterPage(
                 standing(status, now),
                 ClusterActions.of(now, caller),
                 TopologyNode.tree(status),
-                forecast(ClusterReadiness.of(now, settings)));
+                forecast(
+                        ClusterReadiness.of(now, settings),
+                        now.view().policy().managedState().drill()));
     }
 
     private static Overview standing(ClusterStatus status, ClusterSnapshot now) {
@@ -65,9 +72,9 @@ public record ClusterPage(
                 status.standing().issues());
     }
 
-    private static Forecast forecast(ClusterReadiness readiness) {
+    private static Forecast forecast(ClusterReadiness readiness, @Nullable DrillResult drill) {
         return new Forecast(
-                readiness.score(), readiness.reasons().stream().map(Reason::of).toList(), cost(readiness));
+                readiness.score(), readiness.reasons().stream().map(Reason::of).toList(), cost(readiness), drill);
     }
 
     private static String cost(ClusterReadiness readiness) {
@@ -80,14 +87,16 @@ public record ClusterPage(
                 Locale.ROOT,
                 "If the primary's host failed, writes would be unavailable for about %.1f s, and %s.",
                 millis / 1_000.0,
-                loss(bytes));
+                readiness.lossless() ? "no acknowledged commit would be lost" : loss(bytes));
     }
 
     private static String loss(@Nullable Long bytes) {
         if (bytes == null) {
             return "the amount of data loss is unknown";
         }
-        return bytes == 0 ? "no data would be lost" : "the last " + SizeText.of(bytes) + " of WAL could be lost";
+        return bytes == 0
+                ? "the latest commits could be lost, because replication is asynchronous"
+                : "the last " + SizeText.of(bytes) + " of WAL could be lost";
     }
 
     private static String synchronous(ClusterPolicy.Synchronous set, ClusterSnapshot now) {

@@ -2,6 +2,7 @@ package io.pgbaton.monitor.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.monitor.live.ClusterSummary;
@@ -34,7 +35,8 @@ class ClusterSearchTest {
                 "pg-" + name,
                 List.of(location),
                 Map.of("team", name.equals("search") ? "web" : "Money"),
-                "");
+                "",
+                new ClusterStatus.Outlook(true, List.of(), null));
     }
 
     private static ClusterSearch by(ClusterSearch.Order order) {

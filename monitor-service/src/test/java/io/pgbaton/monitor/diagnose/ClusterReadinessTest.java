@@ -46,7 +46,7 @@ class ClusterReadinessTest {
     void estimatesDowntimeAndLossOfHealthyCluster() {
         ClusterReadiness ready = of(ClusterPolicy.NONE, 5_000, 4_500, 4_500);
 
-        assertThat(ready).isEqualTo(new ClusterReadiness(100, List.of(), 3_630L, 500L));
+        assertThat(ready).isEqualTo(new ClusterReadiness(100, List.of(), 3_630L, 500L, false));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.pgbaton.monitor.diagnose.check;
 
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.time.Duration;
@@ -25,9 +26,13 @@ public final class ArchiverFailing implements VitalsCheck {
 
     @Override
     public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
-        return Optional.ofNullable(vitals.archiveFailedAt()).stream()
-                .map(segment -> KIND.found(
-                        node,
-                        "%s cannot archive WAL: archive_command fails for %s.".formatted(now.name(node), segment)));
+        return Optional.ofNullable(vitals.archiveFailedAt())
+                .map(segment -> "archive_command fails for " + segment)
+                .or(() -> now.fitness().defects(node).stream()
+                        .filter(defect -> defect.check().equals(Defect.ARCHIVER_STALLED))
+                        .findFirst()
+                        .map(_ -> "archive_command hangs, is empty or cannot be run"))
+                .stream()
+                .map(why -> KIND.found(node, "%s cannot archive WAL: %s.".formatted(now.name(node), why)));
     }
 }

@@ -34,7 +34,16 @@ public final class SlotRetainsWal implements VitalsCheck {
     private static String message(ClusterSnapshot now, NodeId node, ServerVitals vitals, ServerVitals.Slot slot) {
         String full = vitals.volumes().isEmpty()
                 ? ""
-                : DiskForecast.fullIn(now, node, vitals, vitals.volumes().size() - 1)
+                : DiskForecast.fullIn(
+                                now,
+                                node,
+                                vitals,
+                                Math.max(
+                                        0,
+                                        vitals.volumes().stream()
+                                                .map(ServerVitals.Volume::holds)
+                                                .toList()
+                                                .indexOf("pg_wal")))
                         .map(remaining -> remaining.isZero()
                                 ? "; the disk is full"
                                 : "; the disk will be full on " + DiskForecast.formatHour(now, remaining)

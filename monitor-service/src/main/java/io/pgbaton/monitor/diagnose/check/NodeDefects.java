@@ -1,0 +1,45 @@
+package io.pgbaton.monitor.diagnose.check;
+
+import io.pgbaton.contracts.Severity;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Defect;
+import io.pgbaton.contracts.vitals.ServerVitals;
+import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Reports the defects of the shared fitness assessment: either the serious ones or the warnings.
+public record NodeDefects(FindingKind kind, boolean warnings) implements VitalsCheck {
+
+    private static final String ADVICE =
+            "The finding's details name the cause and the fix. `pgbaton cluster what-if` checks the nodes again. See `docs/operations/failover-readiness.md`.";
+
+    public static final NodeDefects UNFIT = new NodeDefects(
+            FindingKind.of(
+                    "node_unfit",
+                    Severity.WARNING,
+                    "a server would not start again, or as the primary would fail its clients, its archive or its standbys",
+                    ADVICE),
+            false);
+    public static final NodeDefects AT_RISK = new NodeDefects(
+            FindingKind.of(
+                    "node_at_risk",
+                    Severity.WARNING,
+                    "a server has a problem that does not prevent a switchover, such as an expiring password or certificate",
+                    ADVICE),
+            true);
+
+    @Override
+    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
+        Map<String, ClusterFinding> found = new LinkedHashMap<>();
+        for (Defect defect : now.fitness().defects(node)) {
+            if (defect.isWarning() == warnings) {
+                found.putIfAbsent(
+                        defect.check(),
+                        kind.found(node, defect.describe(now.name(node)) + ".").about(defect.check()));
+            }
+        }
+        return found.values().stream();
+    }
+}
