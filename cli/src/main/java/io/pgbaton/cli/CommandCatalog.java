@@ -47,8 +47,11 @@ import io.pgbaton.cli.notify.NotifySubscriptionsCommand;
 import io.pgbaton.cli.notify.NotifyTestCommand;
 import io.pgbaton.cli.notify.NotifyUnsubscribeCommand;
 import io.pgbaton.cli.operation.ClusterConfigCommand;
+import io.pgbaton.cli.operation.ClusterHbaCommand;
 import io.pgbaton.cli.operation.ClusterPolicyCommand;
 import io.pgbaton.cli.operation.ClusterRestartCommand;
+import io.pgbaton.cli.operation.ClusterRotatePasswordCommand;
+import io.pgbaton.cli.operation.FleetDrillCommand;
 import io.pgbaton.cli.operation.FleetEvacuateCommand;
 import io.pgbaton.cli.operation.FleetRestartCommand;
 import io.pgbaton.cli.operation.FleetRestoreCommand;
@@ -115,6 +118,8 @@ final class CommandCatalog {
                 new Entry("matrix", ConnectivityCommand.Matrix::new),
                 new Entry("crosscheck", ConnectivityCommand.Crosscheck::new),
                 new Entry("config", ClusterConfigCommand::new),
+                new Entry("hba", ClusterHbaCommand::new),
+                new Entry("rotate-password", ClusterRotatePasswordCommand::new),
                 new Entry("policy", ClusterPolicyCommand::new),
                 new Entry("restart", ClusterRestartCommand::new),
                 new Entry("label", ClusterLabelCommand::new),
@@ -143,6 +148,7 @@ final class CommandCatalog {
                 new Entry("show", FleetShowCommand::new),
                 new Entry("watch", FleetWatchCommand::new),
                 new Entry("restart", FleetRestartCommand::new),
+                new Entry("drill", FleetDrillCommand::new),
                 new Entry("evacuate", FleetEvacuateCommand::new),
                 new Entry("restore", FleetRestoreCommand::new));
         tree.object(

@@ -4,6 +4,7 @@ import io.pgbaton.cli.client.NotifierClient;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.fleet.ClusterAccess;
 import io.pgbaton.contracts.fleet.ClusterConfiguration;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.HistorySample;
@@ -35,6 +36,9 @@ enum JsonKind {
             "cluster config",
             "cluster policy",
             "cluster restart",
+            "cluster hba",
+            "cluster rotate-password",
+            "fleet drill",
             "fleet restart",
             "fleet evacuate",
             "fleet restore",
@@ -43,6 +47,7 @@ enum JsonKind {
             "site switchover"),
     OPERATION_LIST(listOf(OperationStatus.class), "Recent operations", "operation list"),
     CLUSTER_CONFIG(listOf(ClusterConfiguration.class), "Managed parameters and their history", "cluster config"),
+    CLUSTER_HBA(listOf(ClusterAccess.class), "Managed client authentication rules of clusters", "cluster hba"),
     CLUSTER_POLICY(listOf(EffectivePolicy.class), "Failover settings of clusters", "cluster policy"),
     CLUSTER_SHOW(one(ClusterStatus.class), "Status of a cluster and its nodes", "cluster show"),
     FLEET_SHOW(listOf(ClusterStatus.class), "Status of several clusters and their nodes", "fleet show", "cluster show"),

@@ -3,6 +3,7 @@ package io.pgbaton.cli.client;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
+import io.pgbaton.contracts.fleet.ClusterAccess;
 import io.pgbaton.contracts.fleet.ClusterConfiguration;
 import io.pgbaton.contracts.fleet.FleetSelector;
 import io.pgbaton.contracts.fleet.OperationRequest;
@@ -82,6 +83,10 @@ public final class FailoverClient {
 
     public List<ClusterConfiguration> parameters(FleetSelector selector) {
         return List.of(service.get("/api/v1/parameters" + query(selector), ClusterConfiguration[].class));
+    }
+
+    public List<ClusterAccess> access(FleetSelector selector) {
+        return List.of(service.get("/api/v1/hba" + query(selector), ClusterAccess[].class));
     }
 
     public List<EffectivePolicy> policies(FleetSelector selector) {

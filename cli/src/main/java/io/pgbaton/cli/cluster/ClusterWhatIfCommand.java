@@ -89,6 +89,10 @@ public final class ClusterWhatIfCommand implements Verb {
             session.print("WARNING: the following problems block recovery");
             prediction.blockers().forEach(blocker -> session.print("  - " + blocker));
         }
+        if (!prediction.warnings().isEmpty()) {
+            session.print("");
+            prediction.warnings().forEach(warning -> session.print("warning: " + warning));
+        }
     }
 
     private static NodeId primary(ClusterView view) {

@@ -7,8 +7,10 @@ import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
+import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -42,10 +44,12 @@ final class FleetRows {
     private FleetRows() {}
 
     static Table table(PartialList<ClusterStatus> clusters) {
-        Table table = new Table("Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Issue");
+        Table table = new Table(
+                "Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Failover", "Last drill", "Issue");
         clusters.unreadable()
                 .forEach(unreadable -> table.row(
-                        Color.BAD, List.of(unreadable.cluster(), "?", "?", "?", "?", "?", unreadable.reason())));
+                        Color.BAD,
+                        List.of(unreadable.cluster(), "?", "?", "?", "?", "?", "?", "?", unreadable.reason())));
         clusters.all().forEach(cluster -> table.row(color(cluster.health()), cells(cluster)));
         return table;
     }
@@ -69,6 +73,7 @@ final class FleetRows {
 
     private static List<String> cells(ClusterStatus cluster) {
         long lag = worstLag(cluster);
+        Optional<ClusterStatus.Outlook> outlook = Optional.ofNullable(cluster.failover());
         List<String> issues = ClusterIssues.of(cluster);
         String more = issues.size() > 1 ? " (and " + (issues.size() - 1) + " more)" : "";
         return List.of(
@@ -78,7 +83,26 @@ final class FleetRows {
                 (isUnknown(cluster) ? "?" : Long.toString(running(cluster))) + " of " + standbys(cluster),
                 cluster.standing().term().toString(),
                 lag < 0 ? "?" : Amounts.bytes(lag),
+                outlook.map(known -> known.ready() ? "ready" : "not ready").orElse("?"),
+                outlook.map(FleetRows::lastDrill).orElse("?"),
                 issues.isEmpty() ? "" : issues.getFirst() + more);
+    }
+
+    private static String lastDrill(ClusterStatus.Outlook outlook) {
+        DrillResult drill = outlook.lastDrill();
+        return drill == null
+                ? "never"
+                : drill.at().atZone(ZoneId.systemDefault()).toLocalDate()
+                        + (drill.gapMillis() == null ? "" : ", " + drill.gapMillis() + " ms");
+    }
+
+    /// Returns one line for each reason why a cluster would not survive a failover.
+    static List<String> obstacles(PartialList<ClusterStatus> clusters) {
+        return clusters.all().stream()
+                .flatMap(cluster -> Optional.ofNullable(cluster.failover()).stream()
+                        .flatMap(outlook -> outlook.obstacles().stream())
+                        .map(why -> cluster.cluster() + " would not survive a failover: " + why))
+                .toList();
     }
 
     private static String healthText(ClusterStatus.Health health) {

@@ -16,6 +16,9 @@ final class FleetSelection {
     @Option(names = "--sick", description = "Show only unhealthy clusters")
     private boolean sick;
 
+    @Option(names = "--not-ready", description = "Show only clusters that would not survive a failover")
+    private boolean notReady;
+
     @Option(
             names = "--name",
             paramLabel = "PATTERN",
@@ -35,6 +38,9 @@ final class FleetSelection {
         return new PartialList<>(
                 fleet.all().stream()
                         .filter(cluster -> matchesName(cluster.cluster().name()) && !(sick && isOk(cluster)))
+                        .filter(cluster -> !notReady
+                                || cluster.failover() == null
+                                || !cluster.failover().ready())
                         .toList(),
                 fleet.unreadable().stream()
                         .filter(unreadable -> matchesName(unreadable.cluster()))

@@ -62,6 +62,7 @@ public final class FleetShowCommand implements Verb {
         } else {
             session.print(FleetRows.table(shown));
             session.print("");
+            FleetRows.obstacles(shown).forEach(session::print);
             session.print(FleetSelection.summary(selected));
         }
         return FleetSelection.allHealthy(selected) ? ExitCode.SUCCESS : ExitCode.ISSUES_FOUND;

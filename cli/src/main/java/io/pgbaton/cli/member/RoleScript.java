@@ -3,6 +3,8 @@ package io.pgbaton.cli.member;
 import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Generates the idempotent SQL that creates the agent's roles with minimal privileges. Function privileges are
 /// granted in the current database, which is the one in `conninfo`.
@@ -41,7 +43,28 @@ public record RoleScript(AgentRoles roles) {
         if (!roles.replication().equals(roles.login())) {
             lines.addAll(createRole(roles.replication()));
         }
+        lines.add(passwordFunction());
         return String.join("\n", lines) + "\n";
+    }
+
+    /// Lets a replication role change its own password, as PostgreSQL 16 and later do.
+    private String passwordFunction() {
+        String grantees = Stream.of(roles.login(), roles.replication())
+                .distinct()
+                .map(RoleScript::identifier)
+                .collect(Collectors.joining(", "));
+        return """
+        SELECT pg_catalog.current_setting('server_version_num')::int < 160000 AS needs_function \\gset
+        \\if :needs_function
+        CREATE SCHEMA IF NOT EXISTS pgbaton_agent;
+        ALTER SCHEMA pgbaton_agent OWNER TO CURRENT_USER;
+        DROP FUNCTION IF EXISTS pgbaton_agent.set_password(text);
+        CREATE FUNCTION pgbaton_agent.set_password(verifier text) RETURNS void
+            LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp
+            AS $body$ BEGIN EXECUTE format('ALTER ROLE %I PASSWORD %L', session_user, verifier); END $body$;
+        REVOKE ALL ON FUNCTION pgbaton_agent.set_password(text) FROM PUBLIC;
+        """ + "GRANT USAGE ON SCHEMA pgbaton_agent TO " + grantees
+                + ";\nGRANT EXECUTE ON FUNCTION pgbaton_agent.set_password(text) TO " + grantees + ";\n\\endif";
     }
 
     /// Rejects a standby, and versions before PostgreSQL 15, where ALTER SYSTEM and CHECKPOINT cannot be granted.

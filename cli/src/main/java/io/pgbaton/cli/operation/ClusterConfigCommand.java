@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "config",
         description = {
             "Manages PostgreSQL parameters for one cluster or a selection. Every running node validates a change before any cluster is changed.",
-            "apply replaces all managed parameters with those in FILE, in postgresql.conf syntax. With --dry-run, a change only prints its diff."
+            "apply replaces all managed parameters with those in FILE, in postgresql.conf syntax. With --dry-run, a change is only validated and printed as a diff."
         },
         footer = {
             "",

@@ -62,14 +62,16 @@ abstract class OperationVerb implements Verb {
         OperationWatch watch = new OperationWatch(session, options.isJson());
         if (options.isDryRun()) {
             watch.print(plan);
-            session.progress("dry run: nothing was changed"
-                    + (request.action().changesParameters() ? ", and the nodes have not validated the values" : ""));
+            session.progress("dry run: nothing was changed");
             return plan.clusters().stream().anyMatch(each -> each.stage() == OperationTask.Stage.FAILED)
                     ? ExitCode.BAD_CONFIG
                     : ExitCode.SUCCESS;
         }
-        if (!options.isJson() && request.action().changesParameters()) {
-            plan.clusters().forEach(each -> session.result(each.cluster() + ": " + each.message()));
+        if (!options.isJson()) {
+            plan.clusters().stream()
+                    .filter(each ->
+                            request.action().needsValidation() || each.message().contains("warning: "))
+                    .forEach(each -> session.result(each.cluster() + ": " + each.message()));
         }
         session.progress("operation " + id + " continues if you interrupt this command; see `pgbaton operation show "
                 + id + "`");

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Reads and writes parameters in postgresql.conf syntax. Errors never quote a value.
@@ -38,12 +39,17 @@ final class ParameterText {
     }
 
     static Map<String, String> fromFile(Path file) {
+        return read(file, ParameterText::parse);
+    }
+
+    /// Reads a small file, and adds its name to any error of `parser`.
+    static <T> T read(Path file, Function<String, T> parser) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
                 throw new IllegalArgumentException("the file is larger than 1 MB");
             }
-            return parse(new String(bytes, StandardCharsets.UTF_8));
+            return parser.apply(new String(bytes, StandardCharsets.UTF_8));
         } catch (NoSuchFileException _) {
             throw CommandFailed.badConfig(file + ": no such file");
         } catch (IOException e) {

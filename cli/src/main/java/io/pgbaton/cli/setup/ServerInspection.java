@@ -28,7 +28,8 @@ record ServerInspection(Map<String, String> settings, boolean unused, boolean st
                 'hasRole', to_regrole('pgbaton') IS NOT NULL,
                 'unused', NOT EXISTS (SELECT FROM pg_database WHERE oid >= 16384 UNION ALL
                                       SELECT FROM pg_roles WHERE oid >= 16384 AND rolname <> 'pgbaton' UNION ALL
-                                      SELECT FROM pg_depend WHERE objid >= 16384 UNION ALL
+                                      SELECT FROM pg_depend WHERE objid >= 16384
+                        AND objid IS DISTINCT FROM to_regproc('pgbaton_agent.set_password')::oid UNION ALL
                                       SELECT FROM pg_largeobject_metadata UNION ALL
                                       SELECT FROM pg_stat_replication));
             """;
