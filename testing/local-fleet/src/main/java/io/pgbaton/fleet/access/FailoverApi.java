@@ -137,7 +137,11 @@ public final class FailoverApi {
 
     /// Whether a dry run of `wish` succeeds.
     public boolean isFeasible(String cluster, Request.Wish wish) {
-        return submit(cluster, new RequestBody("sandbox", true, wish)).state() == RequestStatus.State.DONE;
+        return dryRun(cluster, wish).state() == RequestStatus.State.DONE;
+    }
+
+    public RequestStatus dryRun(String cluster, Request.Wish wish) {
+        return submit(cluster, new RequestBody("sandbox", true, wish));
     }
 
     /// Requests a switchover to the standby that the service selects, and waits for it to complete.

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class JsonHttpClient {
 
     private static final ObjectMapper JSON = JsonCodec.mapper();
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private final HttpClient client;
     private final String base;

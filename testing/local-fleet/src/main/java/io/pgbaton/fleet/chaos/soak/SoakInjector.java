@@ -4,7 +4,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.fleet.FleetException;
-import io.pgbaton.fleet.access.FailoverApi;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.hosts.NetworkHost;
@@ -43,7 +42,7 @@ final class SoakInjector implements AutoCloseable {
 
     private final Testbed testbed;
     private final PgbenchDatabase database;
-    private final FailoverApi failover;
+    private final SoakDryRuns commands;
     private final SoakClients clients;
     private final NodePlan primary;
     private final List<Thread> throttles = new ArrayList<>();
@@ -52,10 +51,10 @@ final class SoakInjector implements AutoCloseable {
     private boolean slowArchive;
     private volatile boolean closed;
 
-    SoakInjector(Testbed testbed, FailoverApi failover, SoakClients clients, NodePlan primary) {
+    SoakInjector(Testbed testbed, SoakDryRuns commands, SoakClients clients, NodePlan primary) {
         this.testbed = testbed;
         this.database = new PgbenchDatabase(testbed.fleet());
-        this.failover = failover;
+        this.commands = commands;
         this.clients = clients;
         this.primary = primary;
     }
@@ -117,11 +116,12 @@ final class SoakInjector implements AutoCloseable {
             case STALL_REPLAY -> signal(Signal.STOP, node, "startup");
             case SLOW_REPLAY -> throttles.add(Thread.ofPlatform().daemon().start(() -> throttleReplay(node)));
             case SLOW_ARCHIVE -> slowArchive(node);
-            case SWITCH_OVER_TO -> submit(new Request.Switchover(id));
-            case RESTART -> submit(new Request.ServeNode(id, ServiceAction.RESTART));
-            case REJOIN -> submit(new Request.RejoinNode(id));
-            case ACKNOWLEDGE -> submit(new Request.Acknowledge());
-            case PAUSE -> submit(new Request.Pause("soak", Instant.now().plus(FAILOVER_PAUSE)));
+            case SWITCH_OVER_TO -> commands.submit(new Request.Switchover(id));
+            case RESTART -> commands.submit(new Request.ServeNode(id, ServiceAction.RESTART));
+            case REJOIN -> commands.submit(new Request.RejoinNode(id));
+            case ACKNOWLEDGE -> commands.submit(new Request.Acknowledge());
+            case PAUSE ->
+                commands.submit(new Request.Pause("soak", Instant.now().plus(FAILOVER_PAUSE)));
             case CHECKPOINT -> database.checkpoint(node);
             case WAL_BURST -> database.execute(node, "SET synchronous_commit = local", WAL_BURST);
             case LARGE_INSERT -> Thread.ofPlatform().daemon().start(() -> insertUntilHostIsLost(node));
@@ -198,10 +198,6 @@ final class SoakInjector implements AutoCloseable {
 
     private void cut(NodePlan node, List<NetworkHost> others) {
         testbed.partitions().between(testbed.netHost(node), others);
-    }
-
-    private void submit(Request.Wish wish) {
-        failover.submit(database.cluster().name(), wish);
     }
 
     private void signal(Signal signal, NodePlan node, String title) {

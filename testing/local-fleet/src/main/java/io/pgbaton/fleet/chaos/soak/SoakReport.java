@@ -9,7 +9,10 @@ public record SoakReport(
         String command, Injected injected, Operations operations, int handovers, List<String> violations) {
 
     /// The steps that ran, and the number of clones that followed.
-    public record Injected(int rounds, int faults, int commands, int clones) {}
+    public record Injected(int rounds, int faults, int commands, int clones, DryRuns dryRuns) {}
+
+    /// `disturbed` counts the commands that failed during a fault after a clean dry run.
+    public record DryRuns(int compared, int disturbed) {}
 
     /// The clients' appends by result, and their reads. `lost` is null if the final values could not be read.
     public record Operations(
@@ -24,6 +27,10 @@ public record SoakReport(
                 List.of("Command", command),
                 List.of("Faults", injected.faults() + " in " + injected.rounds() + " rounds"),
                 List.of("Operator commands", Integer.toString(injected.commands())),
+                List.of(
+                        "Dry runs compared",
+                        injected.dryRuns().compared() + ", of which faults overtook "
+                                + injected.dryRuns().disturbed()),
                 List.of("Primary changes", Integer.toString(handovers)),
                 List.of("Clones", Integer.toString(injected.clones())),
                 List.of(

@@ -30,6 +30,7 @@ final class SoakScript implements Scenario.Script {
     private final PgbenchDatabase database;
     private final FailoverApi failover;
     private final SoakClients clients;
+    private final SoakDryRuns dryRuns;
     private final SoakEvents events;
     private final ConsoleOutput console;
     private final List<String> journal = new ArrayList<>();
@@ -50,6 +51,7 @@ final class SoakScript implements Scenario.Script {
         this.clients = clients;
         this.events = events;
         this.console = console;
+        this.dryRuns = new SoakDryRuns(failover, database, this::log);
     }
 
     @Override
@@ -69,7 +71,7 @@ final class SoakScript implements Scenario.Script {
     }
 
     SoakReport.Injected injected() {
-        return new SoakReport.Injected(rounds, faults, commands, clones);
+        return new SoakReport.Injected(rounds, faults, commands, clones, dryRuns.result());
     }
 
     /// Returns the schedule as it ran, with times and node names.
@@ -93,13 +95,17 @@ final class SoakScript implements Scenario.Script {
         database.cluster().nodes().forEach(node -> directories.put(node, directoryIdentity(node)));
         rounds++;
         log("round " + rounds + ", " + round.title());
-        SoakInjector injector = new SoakInjector(testbed, failover, clients, primary);
+        SoakInjector injector = new SoakInjector(testbed, dryRuns, clients, primary);
         try (injector) {
             round.steps().forEach(step -> perform(step, injector));
         }
         log("  all faults ended");
         awaitWhole();
+        dryRuns.compareRound();
+        awaitWhole();
         injector.resetSettings();
+        dryRuns.compareWithoutFaults(rounds, testbed.currentPrimary());
+        awaitWhole();
         int lost = clients.history()
                 .lost(clients.valuesOn(testbed.currentPrimary()))
                 .size();
