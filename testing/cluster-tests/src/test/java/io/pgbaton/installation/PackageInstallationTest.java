@@ -22,6 +22,7 @@ class PackageInstallationTest {
     private static final Pattern TOKEN = Pattern.compile("pgbaton-join\\.\\S+");
 
     private String token = "";
+    private String application = "";
 
     @Test
     void sixCommandsCreateAClusterThatFailsOver() throws IOException {
@@ -48,11 +49,20 @@ class PackageInstallationTest {
                         Files.readString(DebianHosts.REPOSITORY.resolve("docs/installation/packages.md")))
                 .results()
                 .toList();
-        assertThat(commands).hasSize(6);
+        assertThat(commands).hasSize(12);
+        application = commands.getLast().group(2);
         for (MatchResult command : commands) {
             long start = System.nanoTime();
             String output = hosts.run(command.group(1), command.group(2).replace("TOKEN", token));
             System.out.println(Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: " + command.group());
+            if (command.group(1).equals("db1") && command.group(2).startsWith("pgbaton join")) {
+                // the standby must still get all settings and a working password
+                hosts.run(
+                        "db1",
+                        "echo 'work_mem = 9MB' >$(echo /etc/postgresql/*/main/conf.d)/tuning.conf; "
+                                + sql("SELECT pg_reload_conf()"));
+                hosts.run("control", "pgbaton cluster rotate-password orders");
+            }
             token = TOKEN.matcher(output)
                     .results()
                     .map(MatchResult::group)
@@ -60,6 +70,10 @@ class PackageInstallationTest {
                     .orElse(token);
         }
         hosts.eventually("control", "pgbaton cluster show orders && pgbaton cluster what-if orders");
+        hosts.run("control", "pgbaton standby switchover --cluster orders --to 1");
+        hosts.eventually("control", "pgbaton cluster show orders && pgbaton cluster what-if orders");
+        assertThat(hosts.run("db2", sql("SHOW work_mem"))).isEqualTo("9MB");
+        hosts.run("db2", "runuser -u nobody -- psql --version");
     }
 
     private void assertRepeatable(DebianHosts hosts) {
@@ -73,12 +87,13 @@ class PackageInstallationTest {
         hosts.run("control", "systemctl start pgbaton-renew");
     }
 
-    private static void assertFailoverAndRewind(DebianHosts hosts) throws IOException {
+    private void assertFailoverAndRewind(DebianHosts hosts) throws IOException {
         hosts.run("db1", sql("CREATE TABLE t AS SELECT 1 AS n"));
         hosts.eventually("db2", sql("TABLE t"));
         hosts.run("db1", "pkill -STOP -u postgres -f walsender; " + sql("INSERT INTO t VALUES (100)"));
         hosts.powerOff("db1");
         hosts.eventually("db2", sql("INSERT INTO t VALUES (2)"));
+        assertThat(hosts.run("control", application)).contains("10.0.0.12");
         hosts.boot("db1");
         hosts.eventually("db1", sql("SELECT sum(n) FROM t") + " | grep -x 3");
         hosts.eventually("control", "pgbaton cluster show orders");
@@ -118,6 +133,11 @@ class PackageInstallationTest {
         hosts.run("db3", "apt install ./pgbaton_*.deb; " + sql("CREATE TABLE kept AS SELECT 1 AS n"));
         String join = "pgbaton join " + token + " --cluster ";
         assertThat(hosts.attempt("db3", join + "orders").output()).contains("contains data");
+        String environment = " /etc/postgresql/*/main/environment";
+        assertThat(hosts.attempt("db3", "sed -i '1i BUCKET = wal'" + environment + "; " + join + "billing")
+                        .output())
+                .contains("systemctl edit pgbaton-agent");
+        hosts.run("db3", "sed -i 1d" + environment);
         assertThat(hosts.attempt("db3", join + "billing").output()).contains("add --restart");
         hosts.run("db3", join + "billing --restart --dry-run; test ! -e /etc/pgbaton");
 
