@@ -68,6 +68,8 @@ class MajorVersionsTest {
                                 sandbox, fleet, fleet.plan().clusters().get(majors.indexOf(major)), major)));
 
         onAll(clusters, ScenarioCluster::switchesToDocumentedRole);
+        onAll(clusters, ScenarioCluster::hasOnlyReviewedParameters);
+        onAll(clusters, ScenarioCluster::changesAccessAndStaysFit);
         onAll(clusters, ScenarioCluster::losesNoRowInCrash);
         onAll(clusters, ScenarioCluster::rewindsLostPrimary);
         onAll(clusters, ScenarioCluster::losesNoRowInSwitchover);

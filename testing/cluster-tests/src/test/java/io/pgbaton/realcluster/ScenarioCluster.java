@@ -100,6 +100,28 @@ final class ScenarioCluster {
         awaitHealthy();
     }
 
+    /// An unknown parameter would be accepted with any value.
+    void hasOnlyReviewedParameters() throws IOException {
+        assertThat(sandbox.query(servers.requirePrimary(cluster), """
+        SELECT lower(name) FROM pg_settings
+         WHERE vartype <> 'string' AND context <> 'internal' AND category <> 'Developer Options'
+           AND name NOT LIKE '%.%' AND name !~ '^transaction_(isolation|read_only|deferrable)$'
+        """))
+                .isNotEmpty()
+                .isSubsetOf(Files.readString(Path.of("src/test/resources/reviewed-parameters.txt"))
+                        .split("\\s+", -1));
+    }
+
+    /// The later steps then run with managed rules and rotated passwords.
+    void changesAccessAndStaysFit() throws IOException, InterruptedException {
+        Path rules = Files.writeString(
+                sandbox.passfile().resolveSibling(cluster.name() + ".hba"), "host shop all 10.0.0.0/8 md5");
+        sandbox.succeeds("cluster hba apply " + cluster.name() + " " + rules);
+        sandbox.succeeds("cluster rotate-password " + cluster.name());
+        Sandbox.eventually(() -> assertThat(sandbox.succeeds("cluster what-if " + cluster.name()))
+                .doesNotContain("warning"));
+    }
+
     /// The last rows exist only in the WAL of the crashed server, from which the candidate must copy them.
     void losesNoRowInCrash() {
         NodePlan old = servers.requirePrimary(cluster);
