@@ -113,12 +113,12 @@ public record FitnessAssessment(ClusterView view, Function<NodeId, Optional<Node
     }
 
     /// Finds a server whose replay would stop because `next` has a higher limit. The current primary restarts in the
-    /// change, and the standbys do not.
-    public Optional<String> stalledBy(NodeId next) {
+    /// change, and the standbys do so only in a `rolling` restart.
+    public Optional<String> stalledBy(NodeId next, boolean rolling) {
         for (String name : Fitness.LIMITS) {
-            long needed = limit(next, name).orElse(0L);
+            long needed = limit(next, name, rolling).orElse(0L);
             for (ClusterView.Member other : view.members()) {
-                Optional<Long> lower = limit(other.node(), name).filter(value -> value < needed);
+                Optional<Long> lower = limit(other.node(), name, rolling).filter(value -> value < needed);
                 if (lower.isPresent()
                         && activeLimit(view.primary().orElse(next), name).orElse(0L) < needed) {
                     return Optional.of(
@@ -131,9 +131,9 @@ public record FitnessAssessment(ClusterView view, Function<NodeId, Optional<Node
         return Optional.empty();
     }
 
-    private Optional<Long> limit(NodeId node, String name) {
+    private Optional<Long> limit(NodeId node, String name, boolean rolling) {
         return fitness(node)
-                .filter(_ -> view.isPrimary(node))
+                .filter(_ -> rolling || view.isPrimary(node))
                 .map(fitness -> fitness.nextLimits().get(name))
                 .or(() -> activeLimit(node, name));
     }

@@ -174,7 +174,7 @@ public record TaskPlan(Situation situation, Operation operation) {
                         .emptiedTables()
                         .map(why -> why + " by a switchover; use `pgbaton standby switchover` to accept that"))
                 .or(() -> situation.fitness().obstacleToRestart(primary))
-                .or(() -> situation.fitness().stalledBy(primary))
+                .or(() -> situation.fitness().stalledBy(primary, false))
                 .or(() -> obstacleTo(steps().getFirst()));
     }
 

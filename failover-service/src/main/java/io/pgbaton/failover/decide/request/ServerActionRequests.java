@@ -43,7 +43,7 @@ final class ServerActionRequests {
         return (primary || situation.of(node).is(NodeCondition.STREAMING)
                         ? fitness.obstacleToRestart(node)
                         : fitness.obstacleToStart(node))
-                .or(() -> primary && !rolling ? fitness.stalledBy(node) : Optional.empty())
+                .or(() -> primary ? fitness.stalledBy(node, rolling) : Optional.empty())
                 .map(Feasibility::refused)
                 .orElse(feasibility);
     }

@@ -288,6 +288,6 @@ public record SwitchoverCheck(Situation situation, Request.Switchover wish, bool
                 .map(free -> situation.name(candidate) + " has " + free
                         + " bytes of disk space free for WAL, less than " + minimum)
                 .or(() -> situation.fitness().obstacleToPromotion(candidate))
-                .or(() -> situation.fitness().stalledBy(candidate).filter(_ -> !rolling));
+                .or(() -> situation.fitness().stalledBy(candidate, rolling));
     }
 }
