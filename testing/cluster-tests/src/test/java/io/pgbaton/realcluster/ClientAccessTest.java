@@ -86,7 +86,7 @@ class ClientAccessTest {
             shop.fails("cluster matrix orders");
             for (String option : List.of(" --dry-run", "")) {
                 assertThat(shop.fails("standby switchover --cluster orders --to n2" + option))
-                        .contains("n2 does not accept replication connections");
+                        .contains("n2 rejects", "hostssl replication");
             }
             sandbox.succeeds("standby switchover --cluster orders");
             assertThat(shop.primary()).isEqualTo(3);
@@ -109,6 +109,7 @@ class ClientAccessTest {
                     .contains("warning: n" + shop.primary() + " rejects clients"));
             shop.host(1).start();
             sandbox.awaitArmed();
+            assertThat(shop.fails("cluster show orders")).contains("rejects clients");
         }
     }
 

@@ -47,6 +47,11 @@ public record Defect(String check, Impact impact, @Nullable NodeId peer, String 
         return impact == Impact.WARNING;
     }
 
+    /// Whether the server lacks authentication rules of the current or the former primary.
+    public boolean rejectsClients() {
+        return check.equals("hba") || check.equals("ident");
+    }
+
     public String describe(String nodeName) {
         return nodeName + " " + cause + "; " + fix;
     }

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.EnumSet;
@@ -35,6 +36,15 @@ public final class AgentReportsProblem implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        Stream<ClusterFinding> rejectedClients = now.view().primary().stream()
+                .flatMap(primary -> now.fitness()
+                        .describe(primary, Defect::rejectsClients)
+                        .limit(1)
+                        .map(why -> KIND.found(primary, why + ".").about("CLIENTS_REJECTED")));
+        return Stream.concat(troubles(now), rejectedClients);
+    }
+
+    private static Stream<ClusterFinding> troubles(ClusterSnapshot now) {
         return now.nodes().stream()
                 .filter(node -> now.isReporting(node) && !now.isForeign(node))
                 .flatMap(node ->

@@ -34,7 +34,9 @@ public record NodeDefects(FindingKind kind, boolean warnings) implements VitalsC
     public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
         Map<String, ClusterFinding> found = new LinkedHashMap<>();
         for (Defect defect : now.fitness().defects(node)) {
-            if (defect.isWarning() == warnings) {
+            // A primary that rejects clients is reported as degraded.
+            if (defect.isWarning() == warnings
+                    && !(defect.rejectsClients() && now.view().isPrimary(node))) {
                 found.putIfAbsent(
                         defect.check(),
                         kind.found(node, defect.describe(now.name(node)) + ".").about(defect.check()));
