@@ -35,14 +35,24 @@ public record AdmittedClients(List<HbaRule> hba, List<String> ident) {
                                 hba.stream()
                                         .filter(other -> !isCompatible(rule.method(), other.method()))
                                         .flatMap(other -> rule.overlap(other).stream()))
-                        .filter(client ->
-                                !users.contains(client.user()) && own.stream().noneMatch(client::isFrom))
+                        .filter(client -> !users.contains(client.user()) && !isMirrored(client, own))
                         .filter(client -> !isCompatible(rule.method(), methodFor(client))
                                 && primary.methodFor(client).equals(rule.method()))
                         .limit(1))
                 .map(HbaRule::line)
                 .distinct()
                 .toList();
+    }
+
+    /// Whether a rule for the address of one server exists here for the address of the other.
+    private boolean isMirrored(HbaRule client, List<InetAddress> servers) {
+        return servers.stream().anyMatch(client::isFrom)
+                && hba.stream()
+                        .filter(rule -> servers.stream().anyMatch(rule::isFrom))
+                        .anyMatch(rule -> isCompatible(
+                                client.method(),
+                                methodFor(new HbaRule(
+                                        client.type(), client.database(), client.user(), rule.address(), ""))));
     }
 
     /// Returns the mappings that a rule of `primary` uses and this server lacks.

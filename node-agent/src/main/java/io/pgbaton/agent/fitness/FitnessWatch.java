@@ -165,11 +165,20 @@ public final class FitnessWatch implements Runnable {
             session.refresh();
         }
 
-        due = System.nanoTime()
-                + (next.defects().isEmpty() && !inspector.isArchiverSlow() ? INTERVAL : RECHECK_INTERVAL).toNanos();
+        due = System.nanoTime() + intervalAfter(next, requested).toNanos();
         // Failed logins and comparisons during a change of the primary say nothing about the candidates.
         if (decisions.log().view().phase() instanceof Phase.Steady) {
             result = next;
         }
+    }
+
+    private Duration intervalAfter(Fitness next, boolean requested) {
+        if (inspector.isArchiverSlow()) {
+            return RECHECK_INTERVAL;
+        }
+        if (next.defects().isEmpty()) {
+            return INTERVAL;
+        }
+        return next.equals(result) && !requested ? INTERVAL.dividedBy(2) : RECHECK_INTERVAL;
     }
 }

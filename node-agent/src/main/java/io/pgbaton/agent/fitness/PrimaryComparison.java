@@ -55,10 +55,12 @@ record PrimaryComparison(ServerContext server, PeerHttp peers, ClusterView view)
                     new PeerQuery(UUID.randomUUID().toString(), List.of()),
                     ServerTraits.class,
                     TIMEOUT);
+        } catch (PeerHttp.UnsupportedRequestException _) {
+            // The finding agent_versions_differ covers an unfinished upgrade.
+            return List.of();
         } catch (IOException e) {
             throw new IOException(
-                    "the agent of " + primary.profile().name() + " is too old or unavailable: " + PeerHttp.describe(e),
-                    e);
+                    "the agent of " + primary.profile().name() + " is unavailable: " + PeerHttp.describe(e), e);
         }
         List<Defect> rejections = rejections(own.clients(), traits.clients(), primary);
         if (rejections.isEmpty()) {

@@ -35,7 +35,7 @@ public final class ParameterTrial {
     private static final int UNRESERVED_CONNECTIONS = 17;
 
     private static final Pattern MESSAGE = Pattern.compile(
-            "(?:LOG|FATAL|HINT|postgres): +(?!configuration file )(.*?)(?: in file \".*)?$", Pattern.MULTILINE);
+            "(?:LOG|FATAL|HINT|postgres): ++(?!configuration file )(.*?)(?: in file \".*)?$", Pattern.MULTILINE);
 
     private final ServerContext server;
     private final PostgresPrograms programs;

@@ -51,6 +51,15 @@ public final class PeerHttp {
         }
     }
 
+    /// The peer runs an earlier release.
+    public static final class UnsupportedRequestException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnsupportedRequestException() {
+            super("its agent is too old for this request (HTTP status 405)");
+        }
+    }
+
     AgentConfig.Node self() {
         return config.node();
     }
@@ -124,6 +133,9 @@ public final class PeerHttp {
         ClusterSecret secret = config.local().secret();
         Response response =
                 post(endpoint, timeout, body, secret.isSet() ? Optional.of(secret.sign(path, body)) : Optional.empty());
+        if (response.status() == 405) {
+            throw new UnsupportedRequestException();
+        }
         if (response.status() != 200) {
             throw new IOException("HTTP status " + response.status() + ": " + response.body());
         }

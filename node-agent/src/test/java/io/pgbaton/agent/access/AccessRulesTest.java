@@ -33,7 +33,8 @@ class AccessRulesTest {
         host a u all reject;host a u all md5 | local a u peer                               | 0
         host a u 10.0.0.2/32 md5           | host a u 10.0.0.1/32 md5                       | 0
         host replication baton all md5     | local a u peer                                 | 0
-        host a u 10.0.0.3/32 md5           | host a u 10.0.0.1/32 md5                       | 1
+        host a u 10.0.0.1/32 md5           | host b u 10.0.0.2/32 md5                       | 1
+            host a u 10.0.0.3/32 md5           | host a u 10.0.0.1/32 md5                       | 1
         host a u all md5                   | hostssl a u all md5                            | 1
         host a u all md5                   | host a u all scram-sha-256                     | 1
         host a u ::1/128 md5               | host a u 0.0.0.0/0 md5                         | 1

@@ -105,7 +105,7 @@ class DamagedNodesTest {
 
     private void damagePrimary() throws Exception {
         add(
-                "n2 rejects clients that pg_hba.conf on n1 admits with \"host shop shop_app 10.7.0.9/32",
+                "n3 rejects clients that pg_hba.conf on n1 admits with \"host shop shop_app 10.7.0.9/32",
                 "cluster hba apply",
                 shop.append(1, "pg_hba.conf", "host shop shop_app 10.7.0.9/32 scram-sha-256"));
         add(
