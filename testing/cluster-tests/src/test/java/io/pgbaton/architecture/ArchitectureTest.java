@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.pgbaton.assessment.FitnessAssessment;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +21,7 @@ class ArchitectureTest {
     /// The packages that make decisions. They must be deterministic, so that the simulation can run them.
     private static final String[] PURE_PACKAGES = {
         "io.pgbaton.contracts",
-        "io.pgbaton.assessment",
+        FitnessAssessment.class.getPackageName(),
         "io.pgbaton.agent.migration.assess",
         "io.pgbaton.agent.lease",
         "io.pgbaton.agent.decide",
