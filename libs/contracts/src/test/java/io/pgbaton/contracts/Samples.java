@@ -302,6 +302,7 @@ final class Samples {
                                 REQUEST),
                         new Decision.Start(ORDERS, 12, TERM, N2),
                         new Decision.Stop(ORDERS, 12, TERM, N2),
+                        new Decision.Inspect(ORDERS, 12, TERM, "4f2a", null),
                         new Decision.Serve(ORDERS, 12, TERM, N2, new Decision.Service(ServiceAction.RELOAD, REQUEST))));
     }
 
