@@ -17,6 +17,7 @@ import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.ServerState;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The reports from one node.
@@ -270,6 +271,17 @@ public record NodeEvidence(
     /// Returns an unregistered agent that has recently reported under this node's ID.
     public Optional<SecondAgent> activeSecondAgent(MonotonicTime now) {
         return Optional.ofNullable(secondAgent).filter(second -> second.isActive(now));
+    }
+
+    /// Whether another installation has recently reported too. Unless the view records one, either can be the copy.
+    public boolean isContested(MonotonicTime now) {
+        return Stream.of(heartbeat(), activeSecondAgent(now).map(SecondAgent::heartbeat))
+                        .flatMap(Optional::stream)
+                        .flatMap(heartbeat -> Boot.of(heartbeat.beat().boot()).stream())
+                        .map(Boot::installation)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /// Whether two agents use this node ID. No report under that ID can then be trusted.

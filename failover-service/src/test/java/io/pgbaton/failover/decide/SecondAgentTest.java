@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
@@ -65,6 +66,23 @@ class SecondAgentTest {
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.DUPLICATE_NODE.name());
         assertThat(world.last(EventKind.AGENT_REFUSED).outcome().details()).contains("A second agent");
+    }
+
+    @Test
+    void registrationWaitsUntilOnlyOneAgentReports() {
+        world.submit(new Request.Pause("maintenance", null));
+        world.get(1).silent = true;
+        world.get(2).upstream = null;
+        world.get(3).upstream = null;
+        world.run(Duration.ofSeconds(10));
+        world.submit(new Request.RemoveCluster(true));
+        sendReports(copyOf(2), 6);
+        Request.Wish registration = new Request.RegisterPrimary(new NodeId(2));
+
+        assertThat(world.check(registration))
+                .isEqualTo(new Feasibility.NotYet(Reason.DUPLICATE_NODE, "two agents use node ID 2; stop one of them"));
+        world.run(Duration.ofSeconds(15));
+        assertThat(world.check(registration)).isInstanceOf(Feasibility.Possible.class);
     }
 
     /// Rule L4: otherwise another primary would be chosen while the first one accepts writes.

@@ -171,6 +171,10 @@ record LifecycleRequests(Situation situation) {
         if (node.isDuplicate(situation.moment())) {
             return Optional.of(new Feasibility.Refused(Reason.DUPLICATE_NODE, "two agents use node ID " + id));
         }
+        if (situation.view().member(id).isEmpty() && node.isContested(situation.moment())) {
+            return Optional.of(new Feasibility.NotYet(
+                    Reason.DUPLICATE_NODE, "two agents use node ID " + id + "; stop one of them"));
+        }
         return node.trouble()
                 .filter(Reason.RESTORE_IN_PROGRESS::equals)
                 .map(_ -> Feasibility.notYet(situation.name(id) + " has not reached its recovery target yet"
