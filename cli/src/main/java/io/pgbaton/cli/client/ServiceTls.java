@@ -7,6 +7,7 @@ import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -16,6 +17,7 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
@@ -24,6 +26,7 @@ import javax.net.ssl.TrustManager;
 public final class ServiceTls {
 
     private static final char[] NO_PASSWORD = {};
+    private static final int HANDSHAKE_TIMEOUT_MILLIS = 10_000;
 
     /// A connection is reused only for the same factory.
     private final Optional<SSLSocketFactory> sockets;
@@ -78,5 +81,15 @@ public final class ServiceTls {
     public void secureOnThisHost(HttpsURLConnection http) {
         secure(http);
         http.setHostnameVerifier((_, _) -> true);
+    }
+
+    /// Returns the certificate that a server presents. Its host name is not verified.
+    public Certificate presentedAt(InetSocketAddress server) throws IOException {
+        try (SSLSocket socket = (SSLSocket) sockets.orElseThrow().createSocket()) {
+            socket.connect(server, HANDSHAKE_TIMEOUT_MILLIS);
+            socket.setSoTimeout(HANDSHAKE_TIMEOUT_MILLIS);
+            socket.startHandshake();
+            return socket.getSession().getPeerCertificates()[0];
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.doctor;
 
+import io.pgbaton.cli.client.ServiceTls;
 import io.pgbaton.cli.daemon.AgentHealthProbe;
 import io.pgbaton.cli.host.HostCommand;
 import io.pgbaton.cli.host.HostFiles;
@@ -13,6 +14,8 @@ import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,9 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Checks the components that are configured on this host.
 record HostChecks(Session session, LocalInstallation installation) {
+
+    private static final Pattern LISTENER = Pattern.compile("://([^,]+):(\\d{1,5})");
 
     List<Checkup> run() {
         List<Checkup> results = new ArrayList<>(List.of(Checkup.ok("version", Version.text())));
@@ -51,16 +58,44 @@ record HostChecks(Session session, LocalInstallation installation) {
             }
         }
         if (Files.exists(HostFiles.ETC.resolve("kafka.properties"))) {
-            results.add(unit("pgbaton-kafka"));
-            Optional.ofNullable(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties"))
-                            .get("ssl.keystore.location"))
-                    .map(file -> Path.of(file).getParent())
-                    .ifPresent(path -> results.add(credentials("pgbaton-kafka", path.toString())));
+            results.addAll(broker(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties"))));
         }
         if (Files.exists(HostFiles.ETC.resolve("history.env"))) {
             results.add(unit("pgbaton-history"));
         }
         return results;
+    }
+
+    private static List<Checkup> broker(Map<String, String> settings) {
+        List<Checkup> results = new ArrayList<>(List.of(unit("pgbaton-kafka")));
+        Optional.ofNullable(settings.get("ssl.keystore.location"))
+                .map(file -> Path.of(file).getParent())
+                .ifPresent(path -> {
+                    results.add(credentials("pgbaton-kafka", path.toString()));
+                    Matcher listener = LISTENER.matcher(settings.getOrDefault("advertised.listeners", ""));
+                    if (listener.find()) {
+                        results.add(loadedCertificate(
+                                new CredentialsDirectory(path),
+                                new InetSocketAddress(listener.group(1), Integer.parseInt(listener.group(2)))));
+                    }
+                });
+        return results;
+    }
+
+    /// Kafka reads its certificate only at startup, so the file can be valid while the loaded one expires.
+    private static Checkup loadedCertificate(CredentialsDirectory directory, InetSocketAddress broker) {
+        return Checkup.of("pgbaton-kafka", "Run systemctl restart pgbaton-kafka", () -> {
+            try {
+                if (!new ServiceTls(Optional.of(directory))
+                        .presentedAt(broker)
+                        .equals(Credentials.read(directory).tls().certificate())) {
+                    throw CommandFailed.badConfig("has not loaded its renewed certificate");
+                }
+                return "presents its current certificate";
+            } catch (IOException e) {
+                throw CommandFailed.badConfig("the TLS connection failed: " + e.getMessage());
+            }
+        });
     }
 
     private static Checkup clock() {
