@@ -24,6 +24,7 @@ import io.pgbaton.service.access.AccessTable;
 import io.pgbaton.service.access.Caller;
 import io.pgbaton.service.login.CurrentCaller;
 import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -227,63 +228,49 @@ public class OperationResource {
         });
     }
 
-    @GET
-    @Path("/parameters")
-    public Response parameters(
+    /// The query parameters that select clusters.
+    public record Selection(
             @QueryParam("name") @DefaultValue("*") String name,
             @QueryParam("labels") @Nullable String labels,
             @QueryParam("location") @Nullable String location,
             @QueryParam("host") @Nullable String host) {
+
+        FleetSelector selector() {
+            return new FleetSelector(
+                    name,
+                    labels == null ? Map.of() : Labels.parse(labels),
+                    location == null && host == null ? null : new Place(location, host));
+        }
+    }
+
+    @GET
+    @Path("/parameters")
+    public Response parameters(@BeanParam Selection selection) {
         return describeEach(
-                name,
-                labels,
-                location,
-                host,
+                selection,
                 view -> new ClusterConfiguration(
                         view.cluster(), view.policy().managedState().parameters()));
     }
 
     @GET
     @Path("/policies")
-    public Response policies(
-            @QueryParam("name") @DefaultValue("*") String name,
-            @QueryParam("labels") @Nullable String labels,
-            @QueryParam("location") @Nullable String location,
-            @QueryParam("host") @Nullable String host) {
-        return describeEach(name, labels, location, host, service.policy()::describe);
+    public Response policies(@BeanParam Selection selection) {
+        return describeEach(selection, service.policy()::describe);
     }
 
     @GET
     @Path("/hba")
-    public Response access(
-            @QueryParam("name") @DefaultValue("*") String name,
-            @QueryParam("labels") @Nullable String labels,
-            @QueryParam("location") @Nullable String location,
-            @QueryParam("host") @Nullable String host) {
+    public Response access(@BeanParam Selection selection) {
         return describeEach(
-                name,
-                labels,
-                location,
-                host,
+                selection,
                 view -> new ClusterAccess(
                         view.cluster(), view.policy().managedState().clientAccess()));
     }
 
-    private Response describeEach(
-            String name,
-            @Nullable String labels,
-            @Nullable String location,
-            @Nullable String host,
-            Function<ClusterView, Object> description) {
-        return withFleet(fleet -> {
-            FleetSelector selector = new FleetSelector(
-                    name,
-                    labels == null ? Map.of() : Labels.parse(labels),
-                    location == null && host == null ? null : new Place(location, host));
-            return JsonResponses.json(
-                    Response.Status.OK,
-                    select(fleet, selector).stream().map(description).toList());
-        });
+    private Response describeEach(Selection selection, Function<ClusterView, Object> description) {
+        return withFleet(fleet -> JsonResponses.json(
+                Response.Status.OK,
+                select(fleet, selection.selector()).stream().map(description).toList()));
     }
 
     private List<ClusterView> select(DecisionLoop fleet, FleetSelector selector) {
