@@ -9,6 +9,7 @@ import io.pgbaton.fleet.run.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -77,7 +78,10 @@ record ShopCluster(Sandbox sandbox) {
     }
 
     private void write(int node, String name, String text) throws IOException {
-        Files.writeString(file(node, name), text);
+        // The server may still be reading the file for the previous reload.
+        Path next = Files.copy(file(node, name), file(node, name + ".next"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(next, text);
+        Files.move(next, file(node, name), StandardCopyOption.ATOMIC_MOVE);
         if (name.endsWith("agent.conf")) {
             restartAgent(node);
         } else {
