@@ -54,8 +54,14 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
     }
 
     private static Optional<Defect> space(String check, Path directory) {
-        long free = directory.toFile().getUsableSpace();
-        long size = directory.toFile().getTotalSpace();
+        return space(
+                check,
+                directory,
+                directory.toFile().getUsableSpace(),
+                directory.toFile().getTotalSpace());
+    }
+
+    static Optional<Defect> space(String check, Path directory, long free, long size) {
         boolean full = free < Math.min(FULL_BYTES, size / 50);
         return free >= Math.min(LOW_BYTES, size / 10)
                 ? Optional.empty()

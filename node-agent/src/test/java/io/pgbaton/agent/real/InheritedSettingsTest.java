@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.OsUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +66,45 @@ class InheritedSettingsTest {
         TestNode second = cluster.standby(2);
         assertThat(second.server.query("SHOW recovery_target_name")).isEmpty();
         assertThat(second.server.query(COUNT)).isEqualTo("1000");
+    }
+
+    @Test
+    void recoveryThatStopsAtARaisedLimitNamesAFixThatWorks(TestCluster cluster) throws IOException {
+        TestNode source = cluster.node(2);
+        source.server.initdb("max_connections = 100", "wal_keep_size = 1GB");
+        source.server.start();
+        TestNode restored = cluster.node(1);
+        restored.server.cloneFrom(source.server);
+        source.server.execute("ALTER SYSTEM SET max_connections = 150");
+        source.server.stop(StopMode.FAST);
+        source.server.start();
+        source.server.execute("CREATE TABLE t AS SELECT generate_series(1, 1000) AS n");
+        source.server.execute("SELECT pg_create_restore_point('filled')");
+        source.server.execute("DELETE FROM t");
+        Path data = restored.server.dataDirectory();
+        Files.writeString(
+                data.resolve("postgresql.auto.conf"),
+                "recovery_target_name = 'filled'\nrestore_command = 'cp " + source.server.dataDirectory()
+                        + "/pg_wal/%f %p'\n");
+        Files.move(data.resolve("standby.signal"), data.resolve("recovery.signal"));
+
+        restored.startAgent();
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(condition(cluster)
+                                .map(NodeDescribed.Condition::details)
+                                .orElse(""))
+                        .contains("max_connections", "Restart the agent"));
+        restored.killHost();
+        restored.startAgent();
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(condition(cluster).map(NodeDescribed.Condition::trouble))
+                        .contains(Reason.RESTORE_COMPLETE));
+        assertThat(restored.server.query(COUNT)).isEqualTo("1000");
+    }
+
+    private static Optional<NodeDescribed.Condition> condition(TestCluster cluster) {
+        return cluster.described(1).map(NodeDescribed::condition);
     }
 
     private static void awaitOverruledEvents(TestCluster cluster, String... settings) {

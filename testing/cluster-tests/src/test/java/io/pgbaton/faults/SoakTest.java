@@ -47,6 +47,7 @@ class SoakTest {
 
         assertThat(report.get("violations")).as(report.toPrettyString()).isEmpty();
         assertThat(report.at("/injected/faults").asInt()).isGreaterThanOrEqualTo(10);
+        assertThat(report.at("/injected/dryRuns/compared").asInt()).isPositive();
         assertThat(report.get("handovers").asInt()).isPositive();
         assertThat(report.at("/operations/acknowledged").asLong()).isPositive();
         assertThat(report.at("/operations/reads").asLong()).isPositive();
