@@ -138,7 +138,7 @@ final class StartChecks {
         return defects;
     }
 
-    /// A passphrase command is never run, because it may prompt a person.
+    /// A passphrase command is never run, because it may wait for input.
     private static Map<String, String> authentication(ServerSettings settings) {
         Map<String, String> values = new HashMap<>();
         Stream.concat(Stream.of("hba_file", "ident_file"), tlsFiles(settings))
