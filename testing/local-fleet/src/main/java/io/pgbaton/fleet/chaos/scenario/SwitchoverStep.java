@@ -29,7 +29,8 @@ enum SwitchoverStep {
     void inject(Testbed testbed, Runnable begin, Consumer<Testbed> fault) {
         stall(testbed);
         try {
-            testbed.kafka().awaitPhase(phase, begin);
+            testbed.kafka()
+                    .awaitPhase(phase, this == ELECTING ? () -> isolateSiblingDuringShutdown(testbed, begin) : begin);
             awaitStep(testbed);
             fault.accept(testbed);
         } finally {
@@ -38,11 +39,17 @@ enum SwitchoverStep {
     }
 
     private void stall(Testbed testbed) {
-        switch (this) {
-            case STOPPING -> testbed.host(sibling(testbed)).hang(FaultTarget.RECEIVER);
-            case ELECTING -> testbed.partitions().between(testbed.netHost(sibling(testbed)), testbed.brokerHosts());
-            case PROMOTING, RETURNING -> {}
+        if (this == STOPPING) {
+            testbed.host(sibling(testbed)).hang(FaultTarget.RECEIVER);
         }
+    }
+
+    /// An earlier partition would stall the inspection instead, and the election would not wait for a silent node.
+    private static void isolateSiblingDuringShutdown(Testbed testbed, Runnable begin) {
+        STOPPING.inject(
+                testbed,
+                begin,
+                _ -> testbed.partitions().between(testbed.netHost(sibling(testbed)), testbed.brokerHosts()));
     }
 
     private void awaitStep(Testbed testbed) {
