@@ -24,7 +24,7 @@ public record AuthenticationTrial(ServerContext server) {
     private static final Pattern RULE_ERROR = Pattern.compile(
             "(?m)^LOG:  (?!.*cannot match)(.*)\n(?:HINT:.*\n)?CONTEXT:  (line \\d+) of configuration file \"(.*)\"");
     private static final Pattern FILE_ERROR = Pattern.compile(
-            "(?m)^(?:LOG:  (?=missing entry|invalid regular expression)|FATAL:  (?=could not load|.*(?:private key|certificate|SSL|cipher)))(.*)");
+            "(?m)^(?:LOG:  (?=missing entry|invalid regular expression)|FATAL:  (?=could not load|.*(?:private key|certificate|SSL|cipher|ECDH|ssl_groups)))(.*)");
 
     /// Returns the first error in the files that `settings` name.
     public Optional<String> ofFiles(Map<String, String> settings) throws IOException {

@@ -30,6 +30,14 @@ final class StartChecks {
 
     private static final List<String> TLS_FILES =
             List.of("ssl_cert_file", "ssl_key_file", "ssl_ca_file", "ssl_crl_file", "ssl_dh_params_file");
+    private static final List<String> TLS_SETTINGS = List.of(
+            "ssl",
+            "ssl_ciphers",
+            "ssl_tls13_ciphers",
+            "ssl_ecdh_curve",
+            "ssl_groups",
+            "ssl_min_protocol_version",
+            "ssl_max_protocol_version");
 
     private final ServerContext server;
     private String validFiles = "";
@@ -138,14 +146,20 @@ final class StartChecks {
         return defects;
     }
 
-    /// A passphrase command is never run, because it may wait for input.
+    /// The configured passphrase command is never run, because it may wait for input.
     private static Map<String, String> authentication(ServerSettings settings) {
         Map<String, String> values = new HashMap<>();
         Stream.concat(Stream.of("hba_file", "ident_file"), tlsFiles(settings))
                 .forEach(name -> values.put(name, settings.path(name).toString()));
         if (settings.next("ssl").equals("on")
-                && !ConfigurationFiles.text(settings.path("ssl_key_file")).contains("ENCRYPTED")) {
-            Stream.of("ssl", "ssl_ciphers").forEach(name -> values.put(name, settings.next(name)));
+                && (settings.next("ssl_passphrase_command").isEmpty()
+                        || !ConfigurationFiles.text(settings.path("ssl_key_file"))
+                                .contains("ENCRYPTED"))) {
+            TLS_SETTINGS.stream()
+                    .filter(name -> !settings.next(name).isEmpty())
+                    .forEach(name -> values.put(name, settings.next(name)));
+            // Without a command, OpenSSL would prompt on the agent's terminal.
+            values.put("ssl_passphrase_command", "true");
         }
         return values;
     }

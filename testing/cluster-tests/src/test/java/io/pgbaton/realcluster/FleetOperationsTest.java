@@ -13,6 +13,7 @@ import io.pgbaton.fleet.client.SurvivingRows;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,7 +42,7 @@ class FleetOperationsTest {
     static final Sandbox sandbox = Sandbox.with(
             "--clusters=1",
             "--standbys=3",
-            "--agent=allowed_parameters=ssl_key_file,session_preload_libraries",
+            "--agent=allowed_parameters=ssl_key_file,ssl_passphrase_command,session_preload_libraries",
             "--agent=role_change_timeout=20s");
 
     private static Fleet fleet;
@@ -132,7 +134,25 @@ class FleetOperationsTest {
                 .map(member -> member.profile().name())
                 .findFirst()
                 .orElseThrow();
-        sandbox.succeeds("cluster config set orders ssl_key_file=PG_VERSION");
+        for (NodePlan node : cluster.nodes()) {
+            ExternalCommand.run(
+                    Duration.ofMinutes(1),
+                    fleet.data(node)
+                            .user()
+                            .command(List.of(
+                                    "openssl",
+                                    "genrsa",
+                                    "-aes128",
+                                    "-passout",
+                                    "pass:secret",
+                                    "-out",
+                                    fleet.folder().dataDirectory(node) + "/locked.key")));
+        }
+        sandbox.succeeds("cluster config set orders ssl_key_file=locked.key");
+        assertThat(pgbaton("cluster restart orders --dry-run").output())
+                .contains("would not start correctly: could not load private key file");
+        // an inspection does not run this command, so only the start can fail
+        sandbox.succeeds("cluster config set orders ssl_passphrase_command=false");
         Sandbox.Result restart = pgbaton("cluster restart orders --json");
         String id = restart.json().at("/operation/id").asText();
 
@@ -151,7 +171,7 @@ class FleetOperationsTest {
             row.locator("button:text('Cancel')").click();
             row.getByText("cancelled").waitFor();
         }
-        sandbox.succeeds("cluster config unset orders ssl_key_file");
+        sandbox.succeeds("cluster config unset orders ssl_key_file ssl_passphrase_command");
     }
 
     private static void operatorEvacuatesButCannotRestart(Path directory) throws Exception {
@@ -175,7 +195,7 @@ class FleetOperationsTest {
                 .contains("timed out after 20 s"));
         assertThat(sandbox.succeeds("audit show"))
                 .contains("evacuate location east")
-                .doesNotContain("PG_VERSION");
+                .doesNotContain("locked.key");
         sandbox.succeeds("fleet restore --location east");
     }
 
