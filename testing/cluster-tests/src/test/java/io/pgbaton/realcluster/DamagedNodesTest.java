@@ -57,7 +57,7 @@ class DamagedNodesTest {
                 .contains("n3 lacks the library absent");
         for (String command : List.of("standby switchover", "cluster restart", "fleet drill")) {
             assertThat(shop.fails(command + " --cluster orders --dry-run"))
-                    .containsPattern("n[23] (has|lacks|cannot|rejects)");
+                    .containsPattern("n[23] (has|lacks|cannot|rejects|would not start)");
         }
 
         for (Damage damage : damages.reversed()) {
