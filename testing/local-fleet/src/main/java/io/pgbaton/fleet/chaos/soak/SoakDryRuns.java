@@ -68,7 +68,7 @@ final class SoakDryRuns {
             case 0 ->
                 requireAsPlanned(new Request.ServeNode(new NodeId(primary.number()), ServiceAction.RESTART), primary);
             case 1 -> requireAsPlanned(new Request.Switchover(id), standby);
-            case 2 -> requireRefusal(standby);
+            case 2 -> requireRefusal(inspectedStandbyOf(primary));
             default -> requireAsPlanned(new Request.ServeNode(id, ServiceAction.RESTART), primary);
         }
     }
@@ -81,6 +81,14 @@ final class SoakDryRuns {
         if (command.wasClean() && !asPlanned) {
             throw new FleetException(wish + " failed after a clean dry run");
         }
+    }
+
+    /// With `--old-agent`, the second node may not inspect its server.
+    private NodePlan inspectedStandbyOf(NodePlan primary) {
+        return database.standbysOf(primary).stream()
+                .filter(node -> node.number() != 2)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void requireRefusal(NodePlan standby) {
