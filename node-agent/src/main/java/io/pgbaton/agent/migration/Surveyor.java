@@ -18,7 +18,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Inspects the server named by a repmgr.conf and the servers of the other nodes. Every connection has a timeout.
@@ -51,10 +54,32 @@ public final class Surveyor {
                         + conf.conninfo().host() + ". Check that " + conf.file()
                         + " is this node's repmgr.conf.");
             }
-            List<AdoptionFacts.Node> nodes =
-                    RepmgrQuery.nodes(local).stream().map(this::inspect).toList();
+            List<AdoptionFacts.Node> nodes = currentNodes(RepmgrQuery.nodes(local));
             return new AdoptionFacts(conf, nodes, ServerQuery.run(local, startCommand(conf)), access(local));
         }
+    }
+
+    /// Prefers the registrations on the only writable server. The local copy can be outdated on a lagging standby,
+    /// and on a witness whose repmgrd is stopped.
+    private List<AdoptionFacts.Node> currentNodes(List<RepmgrQuery.Row> local) throws SQLException {
+        Map<RepmgrQuery.Row, AdoptionFacts.Node> inspected = new HashMap<>();
+        Function<RepmgrQuery.Row, AdoptionFacts.Node> node = row -> inspected.computeIfAbsent(row, this::inspect);
+        List<RepmgrQuery.Row> writable = local.stream()
+                .filter(row -> isWritable(node.apply(row).registered()))
+                .toList();
+        if (writable.size() != 1) {
+            return local.stream().map(node).toList();
+        }
+        try (Connection primary = sessions.openReader(writable.getFirst().conninfo(), TIMEOUT)) {
+            return RepmgrQuery.nodes(primary).stream().map(node).toList();
+        }
+    }
+
+    private static boolean isWritable(Survey.Registered node) {
+        return node.active()
+                && node.hasServer()
+                && node.found() != null
+                && node.found().as() == Survey.Kind.PRIMARY;
     }
 
     private AdoptionFacts.Access access(Connection local) throws SQLException {

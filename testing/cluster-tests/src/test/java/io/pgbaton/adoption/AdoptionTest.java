@@ -150,7 +150,8 @@ class AdoptionTest {
     }
 
     private static void repmgrStillFailsOverAfterUndo() {
-        NODES.forEach(repmgr::startRepmgrd);
+        // Without its repmgrd, the witness keeps the registrations from before the failover.
+        List.of(PRIMARY, STANDBY).forEach(repmgr::startRepmgrd);
         repmgr.kill(PRIMARY);
         await("a promotion by repmgrd")
                 .atMost(TIMEOUT)

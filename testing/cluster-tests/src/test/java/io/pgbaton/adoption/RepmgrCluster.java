@@ -112,13 +112,18 @@ final class RepmgrCluster implements AutoCloseable {
         return ExternalCommand.run(TIMEOUT, user.command(command));
     }
 
+    /// Waits until the daemon monitors its upstream. Before that, it exits if the primary fails.
     void startRepmgrd(int node) {
+        String starts = "SELECT count(*) FROM repmgr.events WHERE event = 'repmgrd_start' AND node_id = " + node;
+        String before = query(PRIMARY, starts);
         DaemonCommand repmgrd = new DaemonCommand(
                 List.of(binaries.program("repmgrd"), "-f", conf(node).toString(), "--daemonize=false"),
                 Map.of(),
                 directory.resolve("repmgrd.log"));
         daemons.put(node, repmgrd.start(user));
-        await("repmgrd to start").atMost(TIMEOUT).ignoreExceptions().until(() -> repmgrdRuns(node));
+        await("repmgrd to start")
+                .atMost(TIMEOUT)
+                .until(() -> !query(PRIMARY, starts).equals(before));
     }
 
     boolean repmgrdRuns(int node) {
