@@ -30,6 +30,7 @@ class DamagedNodesTest {
     void everyDamageIsReportedUntilItsRepair() throws Exception {
         prepareWithLegitimateDifferences();
         assertFit();
+        invalidTlsSettingsPreventRestart();
         Term term = sandbox.view().term();
 
         damagePrimary();
@@ -103,6 +104,18 @@ class DamagedNodesTest {
                 "CREATE INDEX ON item (name COLLATE names)");
     }
 
+    private void invalidTlsSettingsPreventRestart() throws Exception {
+        for (String line : List.of(
+                "ssl_ecdh_curve = 'absent'", "ssl_max_protocol_version = 'TLSv1.1'", "ssl_ciphers = 'absent'")) {
+            try (AutoCloseable _ = set(3, line)) {
+                assertThat(shop.fails("node service --cluster orders --node-id 3 --action=restart --dry-run"))
+                        .as(line)
+                        .contains("n3 would not start correctly");
+            }
+        }
+        assertFit();
+    }
+
     private void damagePrimary() throws Exception {
         add(
                 "n3 rejects clients that pg_hba.conf on n1 admits with \"host shop shop_app 10.7.0.9/32",
@@ -114,6 +127,7 @@ class DamagedNodesTest {
                 shop.append(1, "pg_ident.conf", "staff deploy shop_app"));
         shell(1, "echo 'random_page_cost = 1.1' > tuning.conf");
         add("n2 lacks the included file tuning.conf", "copy the file", set(1, "include 'tuning.conf'"));
+
         add("n1 has archived nothing", "server log", set(1, "archive_command = 'exit 255'"));
         shop.inShop("UPDATE item SET name = 'x' WHERE i = 1", "SELECT pg_switch_wal()");
         add(
