@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Properties;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
+import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.storage.Formatter;
@@ -25,6 +26,7 @@ public final class EmbeddedBroker {
                 .setMetadataLogDirectory(logs)
                 .addDirectory(logs)
                 .setReleaseVersion(MetadataVersion.LATEST_PRODUCTION)
+                .setHasDynamicQuorum(!settings.containsKey("controller.quorum.voters"))
                 .setIgnoreFormatted(true)
                 .run();
         server = new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM);
@@ -35,6 +37,7 @@ public final class EmbeddedBroker {
     public static void main(String[] arguments) {
         try {
             Properties settings = Utils.loadProps(arguments[0]);
+            settings.putIfAbsent(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, WatchedStores.class.getName());
             EmbeddedBroker broker = new EmbeddedBroker(
                     settings, Objects.requireNonNull(settings.getProperty("cluster.id"), "cluster.id is not set"));
             broker.start();
