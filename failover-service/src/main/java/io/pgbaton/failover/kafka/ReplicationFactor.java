@@ -82,6 +82,9 @@ record ReplicationFactor(int replicas) {
     Map<String, String> settingsOf(Topic topic) {
         Map<String, String> settings = new HashMap<>(topic.settings());
         settings.put(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Integer.toString(minInSync()));
+        if (replicas == 1 && topic.needsFlush()) {
+            settings.put(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1");
+        }
         return settings;
     }
 }

@@ -33,6 +33,12 @@ final class TopicAudit {
             findings.add("min.insync.replicas is " + minInSync
                     + ", so the loss of one broker can lose acknowledged records. Set it to 2");
         }
+        if (replicas == 1
+                && topic.needsFlush()
+                && number(config, TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG).orElse(1L) > 1) {
+            findings.add(
+                    "flush.messages is not 1, so a power failure of the only broker can lose acknowledged records. Set it to 1");
+        }
         if (replicas > 1 && minInSync >= replicas) {
             findings.add("min.insync.replicas is " + minInSync + " with " + replicas
                     + " replicas, so writes stop while one broker is down. Keep it below the replication factor");

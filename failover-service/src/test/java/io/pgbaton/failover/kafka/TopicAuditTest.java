@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,5 +49,13 @@ class TopicAuditTest {
                 .singleElement()
                 .asString()
                 .startsWith(finding);
+    }
+
+    @Test
+    void singleBrokerMustFlushDecisionsButNotHeartbeats() {
+        assertThat(new ReplicationFactor(1).settingsOf(Topic.DECISIONS)).containsEntry("flush.messages", "1");
+        assertThat(new ReplicationFactor(1).settingsOf(Topic.HEARTBEATS)).doesNotContainKey("flush.messages");
+        assertThat(audit(Topic.DECISIONS, 1, Map.of("flush.messages", "9223372036854775807")))
+                .anyMatch(finding -> finding.startsWith("flush.messages"));
     }
 }

@@ -47,6 +47,15 @@ public enum Topic {
             // a broker-wide size limit must not delete the current views
             settings.put("retention.bytes", "-1");
         }
+        if (this == HEARTBEATS) {
+            // Kafka deletes only closed segments, and by default closes one after a week
+            settings.put("segment.ms", Long.toString(Duration.ofMinutes(10).toMillis()));
+        }
         return Map.copyOf(settings);
+    }
+
+    /// Whether a single broker must write each record to disk before it acknowledges it.
+    public boolean needsFlush() {
+        return this == DECISIONS || this == REQUESTS;
     }
 }
