@@ -182,6 +182,7 @@ public record AgentConfig(
             Set<String> allowedParameters,
             String hook,
             Duration hookTimeout,
+            boolean hookRepeats,
             String hookPrimaryName,
             Set<String> allowedAuthMethods,
             Validation drillCheck) {

@@ -219,6 +219,9 @@ public final class AgentFile {
                 allowedParameters(),
                 settings.text("role_change_command", ""),
                 timeout("role_change_timeout", 30),
+                settings.bool(
+                        "role_change_repeat",
+                        settings.text("role_change_command", "").contains("pgbaton-vip")),
                 settings.oneOf("role_change_primary_name", "primary", "primary", "master"),
                 allowedAuthMethods(),
                 new AgentConfig.Validation(

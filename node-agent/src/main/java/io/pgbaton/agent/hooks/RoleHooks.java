@@ -33,6 +33,7 @@ public final class RoleHooks {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleHooks.class);
     private static final long POLL_MILLIS = 50;
+    private static final long REPEAT_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long MAX_OUTPUT_BYTES = 1 << 20;
 
     private final ServerContext server;
@@ -42,6 +43,8 @@ public final class RoleHooks {
     private final Queue<RoleChange> queue = new ArrayDeque<>();
     private final Thread thread = Thread.ofPlatform().daemon().name("hooks").unstarted(this::run);
     private @Nullable RoleChange last;
+    private long finishedAt;
+    private boolean failing;
     private volatile boolean closing;
 
     public RoleHooks(ServerContext server, ClusterContext cluster) {
@@ -74,11 +77,34 @@ public final class RoleHooks {
             watch();
             RoleChange change = queue.poll();
             if (change == null) {
+                repeatIfDue();
                 Pause.millis(POLL_MILLIS);
             } else if (!isObsolete(change)) {
-                execute(change).ifPresent(failure -> report(change, failure));
+                LOG.info("Running role_change_command for the role {} in term {}", change.word(), change.term());
+                runAndReport(change, false);
             }
         }
+    }
+
+    /// A restart of the network service removes a virtual address without any role change.
+    private void repeatIfDue() {
+        RoleChange role = last;
+        if (config.hookRepeats()
+                && role != null
+                && role.kind() == RoleChange.Kind.PRIMARY
+                && System.nanoTime() - finishedAt >= REPEAT_NANOS
+                && cluster.leases().isValid()
+                && !server.state().isDetached()
+                && !isObsolete(role)) {
+            runAndReport(role, true);
+        }
+    }
+
+    private void runAndReport(RoleChange change, boolean repeated) {
+        Optional<String> failure = execute(change, repeated);
+        failure.filter(_ -> !(repeated && failing)).ifPresent(how -> report(change, how));
+        failing = failure.isPresent();
+        finishedAt = System.nanoTime();
     }
 
     private void watch() {
@@ -107,10 +133,9 @@ public final class RoleHooks {
     }
 
     /// Returns how the command failed.
-    private Optional<String> execute(RoleChange change) {
-        LOG.info("Running role_change_command for the role {} in term {}", change.word(), change.term());
+    private Optional<String> execute(RoleChange change, boolean repeated) {
         try {
-            Process process = launch(change);
+            Process process = launch(change, repeated);
             boolean inTime =
                     Pause.until(() -> !process.isAlive() || isObsolete(change), config.hookTimeout(), POLL_MILLIS);
             if (!process.isAlive()) {
@@ -125,7 +150,7 @@ public final class RoleHooks {
         }
     }
 
-    private Process launch(RoleChange change) throws IOException {
+    private Process launch(RoleChange change, boolean repeated) throws IOException {
         AgentConfig.Node node = server.config().node();
         List<String> command = new ArrayList<>(List.of("sh", "-c", config.hook() + " \"$@\"", "sh"));
         command.addAll(change.arguments(config.hookPrimaryName()));
@@ -137,23 +162,25 @@ public final class RoleHooks {
                 node.name(),
                 "PGBATON_ROLE",
                 change.word(),
+                "PGBATON_CAUSE",
+                repeated ? "repeat" : change.initial() ? "start" : "change",
                 "PGBATON_TERM",
                 change.term().toString());
         // A full disk must not keep the command from running.
         return ChildProcesses.builder(command, environment)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(
-                        canWriteOutput()
+                        canWriteOutput(repeated ? "" : "-- " + Instant.now() + "\n")
                                 ? ProcessBuilder.Redirect.appendTo(output.toFile())
                                 : ProcessBuilder.Redirect.DISCARD)
                 .start();
     }
 
-    private boolean canWriteOutput() {
+    private boolean canWriteOutput(String heading) {
         try {
             Files.writeString(
                     output,
-                    "-- " + Instant.now() + "\n",
+                    heading,
                     StandardOpenOption.CREATE,
                     output.toFile().length() > MAX_OUTPUT_BYTES
                             ? StandardOpenOption.TRUNCATE_EXISTING

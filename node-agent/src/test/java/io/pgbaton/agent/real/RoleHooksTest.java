@@ -17,10 +17,15 @@ class RoleHooksTest {
 
     @Test
     void cleanSwitchoverRunsHooksAndNeedsNoRewind(TestCluster cluster) {
-        TestNode first =
-                cluster.primary(1, "role_change_command = 'echo $PGBATON_CLUSTER $PGBATON_ROLE $PGBATON_TERM'");
+        TestNode first = cluster.primary(
+                1,
+                "role_change_command = 'echo $PGBATON_CAUSE $PGBATON_CLUSTER $PGBATON_ROLE $PGBATON_TERM'",
+                "role_change_repeat = on");
         cluster.standby(2, "role_change_command = false");
         first.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+        Path output = first.stateDirectory().resolve("role-change.log");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(output).content().contains("repeat " + cluster.id + " primary"));
 
         cluster.decide(new Decision.Fence(cluster.id, cluster.version(), new Term(1), first.id));
         cluster.await(1, beat -> beat.releases(new Term(1)));
@@ -30,7 +35,7 @@ class RoleHooksTest {
         cluster.awaitFollowing(1);
         assertThat(cluster.awaitEvent(1, EventKind.NODE_REJOIN).details()).contains("no rewind");
         cluster.awaitEvent(2, EventKind.ROLE_HOOK_FAILED, "for the role primary exited with status 1");
-        Path output = first.stateDirectory().resolve("role-change.log");
+
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(output)
                         .content()
@@ -38,5 +43,6 @@ class RoleHooksTest {
                                 "on_role_change primary " + cluster.id,
                                 cluster.id + " fenced 1 on_stop primary " + cluster.id,
                                 "on_role_change replica " + cluster.id));
+        assertThat(output).content().doesNotContainPattern("(?s) fenced .*repeat ");
     }
 }
