@@ -99,6 +99,8 @@ run_java() {
     choose_collector
     # shellcheck disable=SC2086 # a list of options
     set -- $collector -XX:-CreateCoredumpOnCrash "$@"
+    # The default mechanism starts programs through a helper on disk, which refuses this JVM after a Java update.
+    case $part in agent | notifier) set -- -Djdk.lang.Process.launchMechanism=FORK "$@" ;; esac
     if [ -n "${PGBATON_AOT_OUTPUT:-}" ]; then
         set -- -XX:AOTCacheOutput="$PGBATON_AOT_OUTPUT" -Xlog:aot*=off -Xlog:cds*=off "$@"
     elif [ -r "$home/lib/$part/$part.aot" ]; then
