@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.history.table;
 
+import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.service.jdbc.Migrations;
@@ -28,6 +29,7 @@ public class HistoryDatabase {
     /// The SQLSTATE for a connection that cannot be established.
     private static final String CONNECTION_UNABLE = "08001";
 
+    private static final String CONNECTION_FAILURE = "08006";
     private static final int MIGRATION_LOCK_TIMEOUT_SECONDS = 5;
 
     private static final long RECENT_FAILURE_NANOS = Duration.ofSeconds(2).toNanos();
@@ -69,6 +71,10 @@ public class HistoryDatabase {
         } catch (SQLException e) {
             if (isUnreachable(e)) {
                 markDown(e);
+            }
+            // After the loss of the database's host, each pooled connection would wait for its own timeout.
+            if (CONNECTION_FAILURE.equals(e.getSQLState()) && source instanceof AgroalDataSource pool) {
+                pool.flush(AgroalDataSource.FlushMode.GRACEFUL);
             }
             throw e;
         }
