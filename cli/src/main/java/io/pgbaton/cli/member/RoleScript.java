@@ -18,7 +18,7 @@ public record RoleScript(AgentRoles roles) {
                 "GRANT ALTER SYSTEM ON PARAMETER hot_standby, primary_conninfo, primary_slot_name,"
                         + " recovery_min_apply_delay, recovery_target, recovery_target_lsn, recovery_target_name,"
                         + " recovery_target_time, recovery_target_timeline, recovery_target_xid, restart_after_crash,"
-                        + " restore_command, synchronous_standby_names, wal_receiver_timeout,"
+                        + " synchronous_standby_names, wal_receiver_timeout,"
                         + " wal_retrieve_retry_interval TO " + role + ";",
                 "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),"
                         + " pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO " + role
@@ -40,6 +40,8 @@ public record RoleScript(AgentRoles roles) {
         lines.addAll(preconditions());
         lines.addAll(createRole(roles.login()));
         lines.addAll(grants(identifier(roles.login())));
+        // With this privilege, one node could run commands on the others.
+        lines.add("REVOKE ALTER SYSTEM ON PARAMETER restore_command FROM " + identifier(roles.login()) + ";");
         if (!roles.replication().equals(roles.login())) {
             lines.addAll(createRole(roles.replication()));
         }

@@ -52,7 +52,6 @@ public enum RequiredPrivilege {
                 "recovery_target_timeline",
                 "recovery_target_xid",
                 "restart_after_crash",
-                "restore_command",
                 "synchronous_standby_names",
                 "wal_receiver_timeout",
                 "wal_retrieve_retry_interval");
