@@ -3,6 +3,7 @@ package io.pgbaton.agent.clone;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.SessionSettings;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.contracts.id.ExternalFilesQuery;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -72,25 +73,13 @@ final class SourceFiles {
     /// The paths of the files by setting name, and their contents.
     record ExternalConfigFiles(Map<String, Path> locations, Map<Path, byte[]> contents) {}
 
-    /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory. Requires
-    /// a superuser, or `pg_read_all_settings`, `pg_read_server_files` and permission to execute
-    /// `pg_read_binary_file(text)`. Also reads the included files in effect below the same directory.
+    /// Reads `postgresql.conf`, `pg_hba.conf` and `pg_ident.conf` if they are outside the data directory, and the
+    /// included files in effect below the same directory. Requires [ExternalFilesQuery#FUNCTION], a superuser or
+    /// `pg_read_server_files`.
     ExternalConfigFiles configuration(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, QUERY_TIMEOUT);
                 Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("""
-                        SELECT name, setting, pg_catalog.pg_read_binary_file(setting) FROM pg_catalog.pg_settings
-                         WHERE name IN ('config_file', 'hba_file', 'ident_file')
-                           AND NOT pg_catalog.starts_with(setting, pg_catalog.current_setting('data_directory') || '/')
-                         UNION ALL
-                        SELECT NULL, f, pg_catalog.pg_read_binary_file(f)
-                          FROM (SELECT DISTINCT sourcefile FROM pg_catalog.pg_settings) AS included(f),
-                               pg_catalog.current_setting('config_file') AS main
-                         WHERE f <> main AND pg_catalog.starts_with(f, substring(main FROM '^.*/'))
-                           AND NOT pg_catalog.starts_with(f, pg_catalog.current_setting('data_directory') || '/')
-                           AND (pg_catalog.pg_stat_file(f, true)).size IS NOT NULL
-                         ORDER BY 1
-                        """)) {
+                ResultSet rows = statement.executeQuery(configurationQuery(statement))) {
             Map<String, Path> locations = new LinkedHashMap<>();
             Map<Path, byte[]> contents = new LinkedHashMap<>();
             while (rows.next()) {
@@ -101,6 +90,15 @@ final class SourceFiles {
                 contents.put(location, rows.getBytes(3));
             }
             return new ExternalConfigFiles(locations, contents);
+        }
+    }
+
+    private static String configurationQuery(Statement statement) throws SQLException {
+        try (ResultSet function = statement.executeQuery("""
+                SELECT FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_roles r ON r.oid = proowner AND rolsuper
+                 WHERE pronamespace = pg_catalog.to_regnamespace('pgbaton_agent') AND proname = 'configuration_files'
+                """)) {
+            return function.next() ? "SELECT * FROM " + ExternalFilesQuery.FUNCTION : ExternalFilesQuery.SQL;
         }
     }
 }
