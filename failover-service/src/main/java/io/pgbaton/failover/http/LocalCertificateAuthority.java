@@ -6,12 +6,12 @@ import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsIssuer;
 import io.pgbaton.authority.IssuedCertificates;
 import io.pgbaton.authority.KnownHosts;
-import io.pgbaton.authority.NodeAdmissions;
 import io.pgbaton.authority.TokenIssuer;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.service.AuditTrail;
 import io.pgbaton.service.SecurityConfig;
+import io.pgbaton.service.ServiceCredentials;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -30,12 +30,15 @@ class LocalCertificateAuthority {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalCertificateAuthority.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int POLLS_PER_COPY = 3;
 
     private final InstantSource clock = InstantSource.system();
     private final Optional<CaDirectory> directory;
     private final CaJournalPublisher.EventSink sink;
     private final Thread thread =
             Thread.ofPlatform().daemon().name("pgbaton-authority").unstarted(this::run);
+
+    private Optional<CaReplicator> replicator = Optional.empty();
 
     @Inject
     LocalCertificateAuthority(SecurityConfig config, AuditTrail audit) {
@@ -62,15 +65,16 @@ class LocalCertificateAuthority {
         }
     }
 
-    Optional<NodeAdmissions> admissions() {
-        return directory.map(files -> new NodeAdmissions(files, clock));
-    }
-
     Optional<CredentialsIssuer> issuer() {
         return directory.map(files -> new CredentialsIssuer(files, clock));
     }
 
-    void start(@Observes StartupEvent event) {
+    Optional<CaDirectory> directory() {
+        return directory;
+    }
+
+    void start(@Observes StartupEvent event, ServiceCredentials credentials) {
+        replicator = directory.flatMap(files -> credentials.own().map(own -> new CaReplicator(files, own, clock)));
         if (directory.isPresent()) {
             thread.start();
         }
@@ -84,6 +88,7 @@ class LocalCertificateAuthority {
         CaDirectory files = directory.orElseThrow();
         CaJournalPublisher publisher = new CaJournalPublisher(new CaJournal(files, clock), sink);
         String last = "";
+        long round = 0;
         try {
             new IssuedCertificates(files).deleteExpired(clock.instant());
         } catch (CredentialsException e) {
@@ -95,6 +100,9 @@ class LocalCertificateAuthority {
                 LOG.warn("Failed to publish the CA journal as events: {}", problem);
             }
             last = problem;
+            if (round++ % POLLS_PER_COPY == 0) {
+                replicator.ifPresent(CaReplicator::poll);
+            }
             try {
                 Thread.sleep(POLL_INTERVAL);
             } catch (InterruptedException _) {

@@ -1,6 +1,8 @@
 package io.pgbaton.authority;
 
+import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.CredentialsException;
+import io.pgbaton.credentials.JsonFile;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
 import java.nio.file.Path;
@@ -119,5 +121,50 @@ public record CaDirectory(Path path) {
     /// The settings that `pgbaton join` gives to new nodes.
     public Path joinSettings() {
         return path.resolve("join.json");
+    }
+
+    /// The upper limit for the lifetime of certificates, in seconds. This file is optional.
+    public JsonFile<Long> lifetime() {
+        return new JsonFile<>(path.resolve("lifetime"), Long.class);
+    }
+
+    /// Returns empty until the fleet is prepared for more control hosts.
+    public Optional<ControlHosts> controlHosts() {
+        return ControlHosts.in(path).read();
+    }
+
+    /// The control host that this directory is on.
+    public JsonFile<String> localHost() {
+        return new JsonFile<>(path.resolve("local-host"), String.class);
+    }
+
+    /// What a new control host must know before it joins. It contains no secret.
+    public Path controlLayout() {
+        return path.resolve("control-layout.json");
+    }
+
+    /// Holds the configuration files that all control hosts share. A newer revision sorts after an older one.
+    public Path sharedSettings() {
+        return path.resolve("settings");
+    }
+
+    /// Holds the predecessor of each certificate that was renewed in a fleet with several control hosts.
+    Path renewals() {
+        return path.resolve("renewals");
+    }
+
+    /// Whether this is a copy, which renews certificates but accepts no change that could conflict with the CA host.
+    public boolean isReplica() {
+        return controlHosts()
+                .filter(hosts -> !localHost().read().equals(Optional.of(hosts.caHost())))
+                .isPresent();
+    }
+
+    public void requireCaHost() {
+        if (isReplica()) {
+            throw new CredentialsException("this must be done on the CA host, "
+                    + controlHosts().orElseThrow().caHost()
+                    + ". If that host is down, run `pgbaton control promote` on another control host");
+        }
     }
 }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.security.auth.x500.X500Principal;
@@ -122,7 +123,8 @@ public final class CertificateAuthority {
     private static X509Certificate selfSigned(String name, KeyPair pair, Instant now) throws GeneralSecurityException {
         X500Principal self = new X500Principal(
                 "CN=pgbaton " + name + " " + serial().toString(16).substring(0, 8));
-        X509v3CertificateBuilder builder = builder(self, self, pair.getPublic(), now, CA_VALIDITY);
+        X509v3CertificateBuilder builder =
+                builder(self, self, pair.getPublic(), now.minus(BACKDATING), now.plus(CA_VALIDITY));
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -164,12 +166,23 @@ public final class CertificateAuthority {
             requireUnreservedName(person);
         }
         GeneralNames names = SubjectNames.of(identity, hosts);
+        // Login tokens must not outlive the certificate of their key.
+        Optional<Duration> limit = directory
+                .lifetime()
+                .read()
+                .map(Duration::ofSeconds)
+                .filter(lifetime ->
+                        lifetime.compareTo(validity) < 0 && !identity.equals(new TokenIssuer(this).identity()));
+        Duration backdating = limit.map(lifetime -> lifetime.dividedBy(10))
+                .filter(tenth -> tenth.compareTo(BACKDATING) < 0)
+                .orElse(BACKDATING);
+        Instant now = clock.instant();
         X509v3CertificateBuilder builder = builder(
                 certificate().getSubjectX500Principal(),
                 new X500Principal("CN=" + identity.commonName()),
                 key,
-                clock.instant(),
-                validity);
+                now.minus(backdating),
+                now.plus(limit.orElse(validity)));
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -224,9 +237,8 @@ public final class CertificateAuthority {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer, X500Principal subject, PublicKey key, Instant now, Duration validity) {
-        return new JcaX509v3CertificateBuilder(
-                issuer, serial(), Date.from(now.minus(BACKDATING)), Date.from(now.plus(validity)), subject, key);
+            X500Principal issuer, X500Principal subject, PublicKey key, Instant from, Instant until) {
+        return new JcaX509v3CertificateBuilder(issuer, serial(), Date.from(from), Date.from(until), subject, key);
     }
 
     /// Returns a random serial number, which avoids a stored counter. RFC 5280 allows 20 bytes.

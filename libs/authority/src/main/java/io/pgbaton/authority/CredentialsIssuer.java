@@ -51,6 +51,7 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
 
     /// Issues a node's first certificate and consumes the join token.
     public Result join(JoinRequest request) {
+        directory.requireCaHost();
         JoinTokens tokens = new JoinTokens(directory, clock);
         // A caller without a token must not occupy the lock.
         if (tokens.find(request.id(), request.secret()) instanceof JoinTokens.Invalid invalid
@@ -153,6 +154,21 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
     /// Renews the certificates of a component that has a valid certificate.
     public Result renew(RenewalRequest request) {
         try {
+            X509Certificate current = authenticate(request);
+            Identity identity = Identity.of(current).orElseThrow();
+            if (identity instanceof Identity.Person || request.requests().size() > MAX_SIGNING_REQUESTS) {
+                return new Refused(
+                        "user certificates are not renewed automatically: run `pgbaton security issue` to create a new one");
+            }
+            return CertificateAuthority.withRevocationLock(directory, () -> renewed(request, current, identity));
+        } catch (CredentialsException e) {
+            return new Refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Returns the valid certificate that signed the request, or throws a [CredentialsException].
+    X509Certificate authenticate(RenewalRequest request) {
+        try {
             X509Certificate current = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(request.certificate()));
             Instant now = clock.instant();
@@ -161,33 +177,28 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
             Optional<String> problem = trusted.problem(current, now, new Readmission(directory, clock).grace());
             Optional<Identity> identity = Identity.of(current);
             if (problem.isPresent() || identity.isEmpty()) {
-                return new Refused("the certificate was rejected: "
+                throw new CredentialsException("the certificate was rejected: "
                         + problem.orElse("it has no pgbaton identity")
                         + ". Enroll this component again, or allow expired certificates to be renewed"
                         + " by running `pgbaton security renew --readmit 2h` on the CA host");
             }
             if (!request.isSignedBy(current)) {
-                return new Refused("the request is not signed with the key of "
+                throw new CredentialsException("the request is not signed with the key of "
                         + identity.get().uri());
             }
             if (KeyPairs.isForDecisions(current.getPublicKey())) {
-                return new Refused("a renewal request must be signed with tls.key, not with a decision key");
+                throw new CredentialsException(
+                        "a renewal request must be signed with tls.key, not with a decision key");
             }
             Duration skew =
                     Duration.between(Instant.ofEpochMilli(request.at()), now).abs();
             if (skew.compareTo(MAX_REQUEST_AGE) > 0) {
-                return new Refused("the clocks of the client and the CA host differ by " + skew.toMinutes()
+                throw new CredentialsException("the clocks of the client and the CA host differ by " + skew.toMinutes()
                         + " minutes: synchronize them");
             }
-            if (identity.get() instanceof Identity.Person || request.requests().size() > MAX_SIGNING_REQUESTS) {
-                return new Refused(
-                        "user certificates are not renewed automatically: run `pgbaton security issue` to create a new one");
-            }
-            return CertificateAuthority.withRevocationLock(directory, () -> renewed(request, current, identity.get()));
+            return current;
         } catch (CertificateException | ClassCastException e) {
-            return new Refused("the certificate cannot be parsed");
-        } catch (CredentialsException e) {
-            return new Refused(String.valueOf(e.getMessage()));
+            throw new CredentialsException("the certificate cannot be parsed");
         }
     }
 
@@ -198,6 +209,7 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
             return new Refused("the certificate was rejected: it is revoked");
         }
         List<X509Certificate> issued = issue(request, current, identity);
+        issued.forEach(successor -> new CaMerge(directory, clock).recordRenewal(current, successor));
         X509Certificate newest = issued.isEmpty() ? current : issued.getFirst();
         return new Issued(response(issued, heartbeatKeys(identity, newest)));
     }
@@ -234,7 +246,8 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
                         .map(CredentialsIssuer::der)
                         .toList(),
                 directory.revocations().stream().map(CredentialsIssuer::der).toList(),
-                heartbeatKeys);
+                heartbeatKeys,
+                directory.controlHosts().orElse(null));
     }
 
     private static byte[] der(X509Certificate certificate) {

@@ -79,13 +79,14 @@ public record CredentialsWriter(CertificateAuthority authority, Duration validit
         if (!heartbeats.isEmpty()) {
             PrivateFile.write(directory.heartbeatKeys(), heartbeats);
         }
+        from.controlHosts().ifPresent(hosts -> hosts.storeIn(directory.path()));
         if (Files.exists(from.issuer())) {
             PemFile.write(directory.issuer(), Files.readString(from.issuer()));
         }
     }
 
     /// Updates the CA certificates, revocation lists and heartbeat keys of a component on this host.
-    static void refresh(CaDirectory from, Identity identity, CredentialsDirectory directory) {
+    public static void refresh(CaDirectory from, Identity identity, CredentialsDirectory directory) {
         try {
             writeTrust(from, identity, PemFile.certificate(directory.certificate()), directory);
         } catch (IOException e) {

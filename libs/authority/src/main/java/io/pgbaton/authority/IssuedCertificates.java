@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
+import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -50,7 +51,11 @@ public record IssuedCertificates(CaDirectory folder) {
 
     /// Returns the serial numbers of all revoked certificates and tokens.
     public Set<BigInteger> revoked() {
-        return folder.revocations().stream()
+        return serials(folder.revocations());
+    }
+
+    static Set<BigInteger> serials(List<X509CRL> lists) {
+        return lists.stream()
                 .flatMap(list -> Stream.ofNullable(list.getRevokedCertificates()))
                 .flatMap(entries -> entries.stream().map(X509CRLEntry::getSerialNumber))
                 .collect(Collectors.toUnmodifiableSet());

@@ -18,6 +18,7 @@ final class JoinSecrets {
     private JoinSecrets() {}
 
     static JoinToken newToken(CaDirectory directory) {
+        directory.requireCaHost();
         String authority = JoinToken.fingerprint(PemFile.certificate(directory.certificates()));
         try {
             return new JoinToken(Files.readString(directory.issuer()).strip(), authority, random(8), random(32));

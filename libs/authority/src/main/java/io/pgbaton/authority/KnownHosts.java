@@ -8,8 +8,11 @@ import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Records which identity first obtained a certificate for each host name or address. Without this check, a node
@@ -18,16 +21,16 @@ import java.util.stream.Stream;
 public record KnownHosts(Path file) {
 
     void add(Identity identity, List<String> hosts) throws IOException {
-        List<String> known = lines();
-        StringBuilder added = new StringBuilder();
-        for (String host : hosts) {
-            String line = CertificateHosts.canonical(host) + " " + identity.uri();
-            if (!CertificateHosts.LOCAL.contains(host) && !known.contains(line)) {
-                added.append(line).append('\n');
-            }
-        }
+        addLines(hosts.stream()
+                .filter(host -> !CertificateHosts.LOCAL.contains(host))
+                .map(host -> CertificateHosts.canonical(host) + " " + identity.uri()));
+    }
+
+    void addLines(Stream<String> lines) throws IOException {
+        Set<String> known = new HashSet<>(lines());
+        String added = lines.filter(known::add).map(line -> line + "\n").collect(Collectors.joining());
         if (!added.isEmpty()) {
-            PrivateFile.appendLines(file, added.toString());
+            PrivateFile.appendLines(file, added);
         }
     }
 

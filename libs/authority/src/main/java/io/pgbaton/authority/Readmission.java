@@ -17,6 +17,7 @@ public record Readmission(CaDirectory directory, InstantSource clock) {
 
     /// Opens the window and returns its end.
     public Instant open(Duration length) {
+        directory.requireCaHost();
         Instant until = clock.instant().plus(length);
         try {
             PrivateFile.write(directory.readmission(), until.toString());

@@ -58,6 +58,7 @@ public record SharedJoinTokens(CaDirectory directory, InstantSource clock) {
 
     /// Deletes all tokens, and returns their number.
     public int withdrawAll() {
+        directory.requireCaHost();
         return CertificateAuthority.withRevocationLock(directory, () -> {
             try (Stream<Path> listing = Files.list(folder())) {
                 List<Path> files = listing.toList();
@@ -73,7 +74,7 @@ public record SharedJoinTokens(CaDirectory directory, InstantSource clock) {
         });
     }
 
-    private Path folder() {
+    Path folder() {
         return directory.path().resolve("shared-joins");
     }
 

@@ -28,6 +28,7 @@ public final class LiveCredentials {
     private final ReloadableKeyManager keys = new ReloadableKeyManager();
     private final FleetTrustManager trust = new FleetTrustManager(LOG::warn);
     private final SSLContext context;
+    private final DiscoveredHosts discoveredHosts;
     private final LongSupplier nanoTime;
     private volatile Credentials current;
     private String lastFingerprint;
@@ -42,6 +43,7 @@ public final class LiveCredentials {
     public LiveCredentials(CredentialsDirectory directory, LongSupplier nanoTime) {
         this.directory = directory;
         this.nanoTime = nanoTime;
+        this.discoveredHosts = new DiscoveredHosts(directory.path());
         this.lastCheck = nanoTime.getAsLong();
         directory.complete();
         this.lastFingerprint = fingerprint();
@@ -59,6 +61,10 @@ public final class LiveCredentials {
 
     public CredentialsDirectory directory() {
         return directory;
+    }
+
+    public DiscoveredHosts discoveredHosts() {
+        return discoveredHosts;
     }
 
     /// Returns the current credentials. Checks the files for changes at most once a second.

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -88,6 +89,12 @@ public final class PemFile {
 
     /// Atomically replaces `file` and makes it world-readable. The text must not contain a key.
     public static void write(Path file, String text) throws IOException {
+        // A component reloads its credentials whenever a file is replaced.
+        if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.isReadable(file)
+                && text.equals(Files.readString(file, StandardCharsets.ISO_8859_1))) {
+            return;
+        }
         PrivateFile.replace(
                 file, text.getBytes(StandardCharsets.US_ASCII), PosixFilePermissions.fromString("rw-r--r--"));
     }

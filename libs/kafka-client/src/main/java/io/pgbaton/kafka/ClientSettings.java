@@ -1,5 +1,6 @@
 package io.pgbaton.kafka;
 
+import io.pgbaton.credentials.ControlHosts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,11 @@ public final class ClientSettings {
         Map<String, Object> settings = new HashMap<>(kafka.security().settings());
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
+        if (ControlHosts.isEmbeddedKafka(kafka.bootstrapServers())) {
+            // After an outage, the client would return to the addresses from its start, which may all be replaced.
+            settings.put(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG, "none");
+            settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 30_000);
+        }
         for (Backoff backoff : Backoff.values()) {
             settings.putIfAbsent(backoff.initialKey, backoff.initialMillis);
             settings.putIfAbsent(backoff.maximumKey, backoff.initialMillis * backoff.growth);

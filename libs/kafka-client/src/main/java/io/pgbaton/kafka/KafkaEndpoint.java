@@ -1,5 +1,7 @@
 package io.pgbaton.kafka;
 
+import io.pgbaton.credentials.ControlHosts;
+import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +14,18 @@ public record KafkaEndpoint(String bootstrapServers, KafkaSecurity security, Opt
 
     public KafkaEndpoint(String bootstrapServers, KafkaSecurity security) {
         this(bootstrapServers, security, Optional.empty());
+    }
+
+    /// Returns the current control hosts if the configured servers are embedded brokers.
+    @Override
+    public String bootstrapServers() {
+        return ControlHosts.isEmbeddedKafka(bootstrapServers)
+                        && security.settings().get(ReloadingSslEngineFactory.CREDENTIALS) instanceof LiveCredentials own
+                ? ControlHosts.in(own.directory().path())
+                        .readIfValid()
+                        .map(hosts -> hosts.brokers(bootstrapServers))
+                        .orElse(bootstrapServers)
+                : bootstrapServers;
     }
 
     /// Returns a connection without authentication or TLS.

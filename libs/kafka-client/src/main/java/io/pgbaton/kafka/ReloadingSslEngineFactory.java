@@ -26,8 +26,9 @@ public final class ReloadingSslEngineFactory implements SslEngineFactory {
 
     @Override
     public SSLEngine createClientSslEngine(String host, int port, @Nullable String identification) {
-        SSLEngine engine =
-                Objects.requireNonNull(credentials, CREDENTIALS).context().createSSLEngine(host, port);
+        LiveCredentials own = Objects.requireNonNull(credentials, CREDENTIALS);
+        own.discoveredHosts().connectingTo(host, port);
+        SSLEngine engine = own.context().createSSLEngine(host, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

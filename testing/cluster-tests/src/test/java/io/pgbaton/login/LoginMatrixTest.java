@@ -81,6 +81,8 @@ class LoginMatrixTest {
                             post("/api/v1/operations/x1/signals", "LRAARAA"),
                             get("/api/v1/credentials/trust", "AAAAAAA"),
                             post("/api/v1/credentials/admit", "AAAAAAA"),
+                            post("/api/v1/credentials/control", "AAAAAAA"),
+                            post("/api/v1/credentials/copy", "AAAAAAA"),
                             post("/api/v1/credentials/join", "AAAAAAA"),
                             post("/api/v1/credentials/renew", "AAAAAAA"),
                             post("/api/v1/credentials/token", "LCCCCCC"),

@@ -1,7 +1,9 @@
 package io.pgbaton.credentials.renewal;
 
+import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -17,6 +19,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Fetches a component's current credentials from the failover service.
 public record CredentialsFetcher(LiveCredentials credentials, InstantSource clock) {
@@ -48,7 +52,12 @@ public record CredentialsFetcher(LiveCredentials credentials, InstantSource cloc
         List<byte[]> requests = pairs.stream()
                 .map(pair -> SigningRequest.of(pair.keys(), List.of()))
                 .toList();
-        String issuer = Files.readString(directory.issuer());
+        String issuer = Stream.concat(
+                        Stream.of(Files.readString(directory.issuer()).strip()),
+                        credentials.discoveredHosts().unlisted().stream()
+                                .map(host -> ControlHosts.url(host, Identity.Kind.FAILOVER)))
+                .distinct()
+                .collect(Collectors.joining(","));
         return switch (new IssuerClient(issuer, credentials.trustManager())
                 .renew(RenewalRequest.of(current.tls(), clock.millis(), requests))) {
             case IssuerClient.Success(IssuedCredentials issued) -> install(directory, current, pairs, issued);

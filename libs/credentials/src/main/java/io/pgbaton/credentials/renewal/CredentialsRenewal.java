@@ -6,6 +6,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ public final class CredentialsRenewal implements AutoCloseable {
     /// The failover service renews through its own API, which must be started first.
     private static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
+    private static final Duration WAIT_STEP = Duration.ofSeconds(30);
 
     private final LiveCredentials credentials;
     private final InstantSource clock = InstantSource.system();
@@ -47,10 +50,24 @@ public final class CredentialsRenewal implements AutoCloseable {
             RenewalSchedule schedule = new RenewalSchedule(Instant.EPOCH, 0);
             while (true) {
                 schedule = check(schedule);
-                Thread.sleep(schedule.delay(clock.instant()));
+                awaitNext(schedule);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Waits in steps, because the CLI can replace the certificate with one that expires sooner.
+    private void awaitNext(RenewalSchedule schedule) throws InterruptedException {
+        Duration remaining = schedule.delay(clock.instant());
+        while (remaining.isPositive()) {
+            remaining = Collections.min(List.of(
+                    remaining,
+                    RenewalSchedule.longestDelay(credentials.current().tls().certificate())));
+            if (credentials.discoveredHosts().await(Collections.min(List.of(remaining, WAIT_STEP)))) {
+                return;
+            }
+            remaining = remaining.minus(WAIT_STEP);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.credentials.renewal;
 
+import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.PrivateFile;
@@ -15,12 +16,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The failover service's response: the new certificates in request order, and the trust material. Certificates and
 /// revocation lists are in DER. `heartbeatKeys` is in its file format, and empty if the component has none.
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record IssuedCredentials(
-        List<byte[]> certificates, List<byte[]> authorities, List<byte[]> revocations, byte[] heartbeatKeys) {
+        List<byte[]> certificates,
+        List<byte[]> authorities,
+        List<byte[]> revocations,
+        byte[] heartbeatKeys,
+        @Nullable ControlHosts controlHosts) {
 
     /// Parses certificates in DER.
     static List<X509Certificate> read(List<byte[]> certificates) throws CertificateException {
@@ -46,6 +52,9 @@ public record IssuedCredentials(
         }
         if (heartbeatKeys.length > 0 && differs(directory.heartbeatKeys(), heartbeatKeys)) {
             PrivateFile.write(directory.heartbeatKeys(), heartbeatKeys);
+        }
+        if (controlHosts != null) {
+            controlHosts.storeIn(directory.path());
         }
     }
 

@@ -31,6 +31,7 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_RESPONSE_BYTES = 4 << 20;
+    private static final int MAX_COPY_BYTES = 32 << 20;
 
     sealed interface Reply<T> {}
 
@@ -54,6 +55,14 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
 
     Reply<NodeAdmission> admit(AdmissionRequest request) {
         return send("/api/v1/credentials/admit", request, NodeAdmission.class);
+    }
+
+    Reply<CaCopy> admit(ControlHostRequest request) {
+        return send("/api/v1/credentials/control", request, CaCopy.class);
+    }
+
+    Reply<CaCopy> copy(RenewalRequest request) {
+        return send("/api/v1/credentials/copy", request, CaCopy.class);
     }
 
     Reply<IssuedCredentials> renew(RenewalRequest request) {
@@ -107,7 +116,12 @@ record IssuerClient(String addresses, X509ExtendedTrustManager trust) {
             }
             int status = http.getResponseCode();
             try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-                return reply(status, in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES), type);
+                return reply(
+                        status,
+                        in == null
+                                ? new byte[0]
+                                : in.readNBytes(type == CaCopy.class ? MAX_COPY_BYTES : MAX_RESPONSE_BYTES),
+                        type);
             }
         } finally {
             http.disconnect();

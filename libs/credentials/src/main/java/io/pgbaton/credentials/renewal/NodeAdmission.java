@@ -1,6 +1,8 @@
 package io.pgbaton.credentials.renewal;
 
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.ControlHosts;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,13 @@ public record NodeAdmission(
     public record NodeSecrets(String password, String joinToken, String accessToken, JoinSettings settings) {}
 
     /// The contents of the CA's `join.json`: settings for `agent.conf`, and environment variables for the CLI.
-    public record JoinSettings(Map<String, String> agent, Map<String, String> cli) {}
+    public record JoinSettings(Map<String, String> agent, Map<String, String> cli) {
+        public JoinSettings reaching(ControlHosts hosts) {
+            Map<String, String> current = new HashMap<>(agent);
+            current.computeIfPresent("bus", (_, configured) -> hosts.brokers(configured));
+            return new JoinSettings(current, hosts.addedTo(cli));
+        }
+    }
 
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.pgbaton.credentials.renewal;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
@@ -9,6 +10,7 @@ import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.TrustedAuthorities;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
@@ -58,6 +60,11 @@ public record NodeEnrollment(JoinToken token) {
     /// Asks for a place in a cluster. The token must be one of `pgbaton token join`.
     public NodeAdmission admit(AdmissionRequest.Applicant applicant, boolean dryRun) throws Failure {
         return valueOf(verifiedIssuer().admit(new AdmissionRequest(token.id(), token.secret(), applicant, dryRun)));
+    }
+
+    /// Asks to become a control host. The token must be one of `pgbaton control invite`.
+    public CaCopy admitControlHost(String host, String nonce, boolean dryRun) throws Failure {
+        return valueOf(verifiedIssuer().admit(new ControlHostRequest(token.id(), token.secret(), host, nonce, dryRun)));
     }
 
     /// A request that was refused or got no response. If the service was unreachable, it can be repeated.
@@ -110,8 +117,9 @@ public record NodeEnrollment(JoinToken token) {
             return false;
         }
 
-        issued.writeTrust(directory);
         PemFile.write(directory.issuer(), token.issuer() + "\n");
+        Files.deleteIfExists(ControlHosts.in(directory.path()).path());
+        issued.writeTrust(directory);
         directory.tls().replace(KeyPairs.toPem(pair.getPrivate()), PemFile.encode(certificates.getFirst()));
         return true;
     }

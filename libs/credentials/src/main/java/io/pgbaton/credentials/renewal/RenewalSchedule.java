@@ -5,6 +5,8 @@ import io.pgbaton.credentials.TrustedAuthorities;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /// The schedule for refreshing credentials. `failures` is the number of consecutive failed attempts.
@@ -39,6 +41,15 @@ public record RenewalSchedule(Instant lastAttempt, int failures) {
         Duration remaining = Duration.between(now, lastAttempt.plus(interval));
         // setting the clock back must not delay the next attempt
         return remaining.isNegative() ? Duration.ZERO : remaining.compareTo(interval) > 0 ? interval : remaining;
+    }
+
+    /// Returns the interval that gives a short-lived certificate eight attempts before it expires.
+    static Duration longestDelay(X509Certificate certificate) {
+        Duration limit = Duration.between(
+                        certificate.getNotBefore().toInstant(),
+                        certificate.getNotAfter().toInstant())
+                .dividedBy(24);
+        return Collections.max(List.of(limit, FIRST_RETRY));
     }
 
     public RenewalSchedule after(boolean success, Instant now) {

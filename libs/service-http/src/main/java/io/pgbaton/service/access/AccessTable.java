@@ -50,7 +50,7 @@ public final class AccessTable {
             rule(Scope.SOME, VIEWER, "POST", "/api/v1/session/link"),
             // these requests are authenticated by a join token or a signature
             rule(Scope.NONE, VIEWER, "GET", "/api/v1/credentials/trust"),
-            rule(Scope.NONE, VIEWER, "POST", "/api/v1/credentials/(admit|join|renew)"),
+            rule(Scope.NONE, VIEWER, "POST", "/api/v1/credentials/(admit|control|copy|join|renew)"),
             rule(Scope.NONE, VIEWER, "POST", "/api/v1/hooks/(pagerduty|slack)"),
             rule(Scope.SOME, VIEWER, "GET|POST", "/api/v1/credentials/token"),
             rule(Scope.ALL, ADMIN, "GET|POST|DELETE", "/api/v1/credentials(/[\\w./-]+)?"),

@@ -52,6 +52,8 @@ class AccessTableTest {
         "POST, /api/v1/session/link, LAAAAAA",
         "GET, /api/v1/credentials/trust, AAAAAAA",
         "POST, /api/v1/credentials/admit, AAAAAAA",
+        "POST, /api/v1/credentials/control, AAAAAAA",
+        "POST, /api/v1/credentials/copy, AAAAAAA",
         "POST, /api/v1/credentials/join, AAAAAAA",
         "POST, /api/v1/credentials/renew, AAAAAAA",
         "GET, /api/v1/credentials/token, LAAAAAA",
