@@ -71,7 +71,7 @@ public final class SecurityKafkaCommand implements Verb {
     record KafkaSetup(List<String> brokerSettings, List<String> commands, boolean applied) {}
 
     /// Returns the client properties that let Kafka's command-line tools use the credentials in `directory`.
-    static String clientSettings(Path directory) {
+    public static String clientSettings(Path directory) {
         return "security.protocol=SSL\n" + files(new CredentialsDirectory(directory.toAbsolutePath()));
     }
 

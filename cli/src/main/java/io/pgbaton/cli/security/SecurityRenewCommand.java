@@ -1,5 +1,6 @@
 package io.pgbaton.cli.security;
 
+import io.pgbaton.authority.CaDirectory;
 import io.pgbaton.authority.CertificateAuthority;
 import io.pgbaton.authority.CredentialsWriter;
 import io.pgbaton.authority.Readmission;
@@ -20,6 +21,7 @@ import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.CredentialsFetcher;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +69,13 @@ public final class SecurityRenewCommand implements Verb {
                     "Allow components to renew expired certificates for this long, such as 30min or 2h. Use it after the fleet was shut down for a long time. Revoke compromised certificates first")
     private @Nullable String readmit;
 
+    @Option(
+            names = "--lifetime",
+            paramLabel = "LENGTH",
+            description =
+                    "Limit the lifetime of all future certificates, such as 30d; at least 5min. 365d restores the defaults")
+    private @Nullable String lifetime;
+
     @Mixin
     private CaDirectoryOptions caDirectory = new CaDirectoryOptions();
 
@@ -85,6 +94,9 @@ public final class SecurityRenewCommand implements Verb {
                     throw CommandFailed.badConfig("no credentials named " + name + " in " + fleet.path());
                 });
         ChangeReport changes = new ChangeReport(session, options);
+        if (lifetime != null) {
+            limitLifetime(caDirectory.authority(session).directory(), changes, lifetime);
+        }
         if (readmit != null) {
             readmit(session, changes, TimeSpan.parse("--readmit", readmit));
         }
@@ -104,6 +116,17 @@ public final class SecurityRenewCommand implements Verb {
             session.result("no certificates are due for renewal");
         }
         return changes.finish();
+    }
+
+    private static void limitLifetime(CaDirectory authority, ChangeReport changes, String text) {
+        Duration limit = TimeSpan.parse("--lifetime", text);
+        if (limit.toMinutes() < 5) {
+            throw CommandFailed.badConfig("--lifetime " + text + " leaves no time for a renewal: use at least 5min");
+        }
+        authority.requireCaHost();
+        changes.apply(
+                "limit the lifetime of new certificates to " + text,
+                () -> authority.lifetime().write(limit.toSeconds()));
     }
 
     private void readmit(Session session, ChangeReport changes, Duration duration) {
@@ -146,7 +169,9 @@ public final class SecurityRenewCommand implements Verb {
                         });
             }
         });
-        if (identity instanceof Identity.Server) {
+        // The embedded broker loads it automatically.
+        if (identity instanceof Identity.Server
+                && !component.path().equals(Path.of(CaDirectoryOptions.DEFAULT_DIRECTORY, "kafka"))) {
             changes.addNextStep("Load the new certificate on "
                     + component.path().getFileName() + ": restart the broker, or reload its keystore with"
                     + " kafka-configs.sh (see docs/security/key-rotation.md)");

@@ -55,6 +55,7 @@ public final class SecurityRevokeCommand implements Verb {
     @Override
     public ExitCode call(Session session) {
         CertificateAuthority authority = caDirectory.authority(session);
+        authority.directory().requireCaHost();
         ChangeReport changes = new ChangeReport(session, options);
         if (target.matches("[0-9a-fA-F]{16,40}")) {
             Path copy =

@@ -95,9 +95,13 @@ public final class SecurityRotateCommand implements Verb {
             changes.addNextStep(status);
             return changes.finish();
         }
+        // Each failover service has its own decision key.
+        if (!key.equals("decisions")) {
+            fleet.authority().requireCaHost();
+        }
         RotationStep requested = switch (step) {
             case "prepare" -> rotation.prepare();
-            case "use" -> rotation.use();
+            case "use" -> key.equals("authority") ? new BrokerTrust(fleet).guard(rotation.use()) : rotation.use();
             case "finish" -> rotation.finish();
             default ->
                 throw CommandFailed.badConfig(
