@@ -156,6 +156,15 @@ class StandbySwitchoverTest {
     }
 
     @Test
+    void forwardedDryRunWaitsForTheOwnersRefusal() {
+        failover.returning(VIEW, ClusterFixtures.view(1, 7))
+                .returning(REQUESTS, status(State.RUNNING, "requested"))
+                .returning(REQUEST, status(State.REFUSED, "requested", "no standby is attached"));
+
+        assertThat(switchover("--dry-run").err()).endsWith("would be refused: no standby is attached\n");
+    }
+
+    @Test
     void unknownTargetListsKnownNodes() {
         failover.returning(VIEW, ClusterFixtures.view(1, 7));
 

@@ -16,6 +16,7 @@ public final class RequestRunner {
 
     private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(150);
     private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration DRY_RUN_TIMEOUT = Duration.ofMinutes(1);
 
     private final Session session;
     private final FailoverClient failover;
@@ -64,7 +65,7 @@ public final class RequestRunner {
 
     public ExitCode run(OperatorRequest request, ExitCode whenFailed, ExitCode whenRefused, String whenDone) {
         Result result = submitAndWait(request);
-        if (isDryRun() && result.status().state() != RequestStatus.State.REFUSED) {
+        if (isDryRun() && result.isDone()) {
             printResult("dry run: nothing was changed");
             return ExitCode.SUCCESS;
         }
@@ -95,11 +96,10 @@ public final class RequestRunner {
                 request.cluster(),
                 new FailoverClient.Submission(id, session.operator(), options.isDryRun(), request.action()));
         steps.show(status);
-        if (status.state() == RequestStatus.State.RUNNING && !options.isDryRun()) {
-            status = awaitCompletion(
-                    status,
-                    steps,
-                    start + options.timeout(request.defaultTimeout()).toNanos());
+        // A service that does not own the cluster forwards a dry run, so its result comes later too.
+        if (status.state() == RequestStatus.State.RUNNING) {
+            Duration timeout = options.isDryRun() ? DRY_RUN_TIMEOUT : options.timeout(request.defaultTimeout());
+            status = awaitCompletion(status, steps, start + timeout.toNanos());
         }
         steps.end();
         if (options.isJson() && !nested) {

@@ -133,8 +133,11 @@ public final class StandbySwitchoverCommand implements Verb {
     }
 
     private static ExitCode reportDryRun(RequestRunner runner, RequestRunner.Result result) {
-        if (result.status().state() == RequestStatus.State.REFUSED
-                || result.status().state() == RequestStatus.State.FAILED) {
+        if (result.status().state() == RequestStatus.State.RUNNING) {
+            throw new CommandFailed(
+                    ExitCode.SWITCHOVER_FAIL, "the dry run got no result: see `pgbaton service status`");
+        }
+        if (!result.isDone()) {
             throw new CommandFailed(ExitCode.SWITCHOVER_FAIL, "switchover would be refused: " + result.lastStep());
         }
         runner.printResult("dry run: nothing was changed");
