@@ -7,7 +7,6 @@ import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.CaCopy;
 import io.pgbaton.credentials.renewal.RenewalRequest;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ public record CaExport(CaDirectory directory, InstantSource clock) {
             Set.of("journal", "journal.told", "revoked.lock", "local-host", "issuer", ControlHosts.FILE_NAME);
     private static final Pattern NAME = Pattern.compile("\\w[\\w.-]*");
     private static final int BUCKETS = 64;
-    private static final int PAGE_CHARACTERS = 4 << 20;
+    private static final int PAGE_BYTES = 4 << 20;
 
     /// Answers a request that the failover service of a control host has signed.
     public CaCopy changes(RenewalRequest request) {
@@ -66,16 +65,16 @@ public record CaExport(CaDirectory directory, InstantSource clock) {
         try {
             for (String name : DIRECTORIES) {
                 Map<Integer, List<Path>> buckets = buckets(directory, name);
-                for (int bucket = 0; bucket < bucketCount(name) && size < PAGE_CHARACTERS; bucket++) {
+                for (int bucket = 0; bucket < bucketCount(name) && size < PAGE_BYTES; bucket++) {
                     List<Path> files = buckets.getOrDefault(bucket, List.of());
                     String version = version(name, files);
                     if (!version.equals(known.get(name + "/" + bucket))) {
-                        Map<String, String> contents = read(files);
+                        Map<String, byte[]> contents = read(files);
                         parts.add(new CaCopy.Part(name, bucket, version, contents));
                         size += bucketCount(name) == 1
                                 ? 0
                                 : contents.values().stream()
-                                        .mapToLong(String::length)
+                                        .mapToLong(bytes -> bytes.length)
                                         .sum();
                     }
                 }
@@ -117,11 +116,10 @@ public record CaExport(CaDirectory directory, InstantSource clock) {
         return JoinSecrets.hash(listing.toString()).substring(0, 16);
     }
 
-    /// ISO 8859-1 preserves any bytes.
-    private static Map<String, String> read(List<Path> files) throws IOException {
-        Map<String, String> contents = new TreeMap<>();
+    private static Map<String, byte[]> read(List<Path> files) throws IOException {
+        Map<String, byte[]> contents = new TreeMap<>();
         for (Path file : files) {
-            contents.put(file.getFileName().toString(), Files.readString(file, StandardCharsets.ISO_8859_1));
+            contents.put(file.getFileName().toString(), Files.readAllBytes(file));
         }
         return contents;
     }

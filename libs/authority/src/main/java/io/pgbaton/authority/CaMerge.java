@@ -43,13 +43,12 @@ public record CaMerge(CaDirectory directory, InstantSource clock) {
                         continue;
                     }
                     if (part.directory().isEmpty()) {
-                        revoked.addAll(serials(parse(part.files().getOrDefault("revoked.crl", ""))));
+                        revoked.addAll(serials(parse(part.text("revoked.crl"))));
                     }
                     List<String> written = write(part, fromCaHost);
                     if (part.directory().equals("renewals")) {
-                        written.forEach(name -> predecessors.put(
-                                new BigInteger(name, 16),
-                                new BigInteger(part.files().getOrDefault(name, "0"), 16)));
+                        written.forEach(name ->
+                                predecessors.put(new BigInteger(name, 16), new BigInteger(part.text(name), 16)));
                     }
                 }
                 return true;
@@ -98,19 +97,19 @@ public record CaMerge(CaDirectory directory, InstantSource clock) {
                 CaExport.APPEND_ONLY.contains(part.directory()) || folder.equals(directory.sharedSettings());
         List<String> written = new ArrayList<>();
         PrivateFile.createDirectory(folder);
-        for (Map.Entry<String, String> entry : part.files().entrySet()) {
-            if (!CaExport.isCopied(part.directory(), entry.getKey())) {
+        for (String name : part.files().keySet()) {
+            if (!CaExport.isCopied(part.directory(), name)) {
                 continue;
             }
-            Path file = folder.resolve(entry.getKey());
+            Path file = folder.resolve(name);
             boolean exists = Files.exists(file);
             String own = exists ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-            String text = entry.getValue();
+            String text = part.text(name);
             if (file.equals(directory.hosts())) {
                 new KnownHosts(file).addLines(text.lines());
             } else if (fromAnyHost ? text.compareTo(own) > 0 : fromCaHost && !(exists && text.equals(own))) {
                 PrivateFile.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
-                written.add(entry.getKey());
+                written.add(name);
             }
         }
         if (fromCaHost && !fromAnyHost) {

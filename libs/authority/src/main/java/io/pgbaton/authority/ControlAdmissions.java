@@ -47,7 +47,7 @@ public record ControlAdmissions(CaDirectory directory, InstantSource clock) {
             return new CaCopy(
                     hosts,
                     List.of(new CaCopy.Part(
-                            "", 0, "", Map.of(layout.getFileName().toString(), Files.readString(layout)))),
+                            "", 0, "", Map.of(layout.getFileName().toString(), Files.readAllBytes(layout)))),
                     null);
         } catch (IOException e) {
             throw new CredentialsException("failed to read the layout of the control hosts: " + e);

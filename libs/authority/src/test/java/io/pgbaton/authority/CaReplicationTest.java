@@ -47,7 +47,12 @@ class CaReplicationTest {
         token = new ControlAdmissions(first, fleet).invite(fleet.instant().plusSeconds(600));
         second = new CaDirectory(directory.resolve("s2"));
         second.localHost().write("s2");
-        new CaMerge(second, fleet).apply("s1", admit("s2", "s2", false));
+        new CaMerge(second, fleet)
+                .apply(
+                        "s1",
+                        ((JsonCodec.Known<CaCopy>)
+                                        JsonCodec.read(JsonCodec.write(admit("s2", "s2", false)), CaCopy.class))
+                                .value());
     }
 
     private CaCopy admit(String host, String nonce, boolean dryRun) {

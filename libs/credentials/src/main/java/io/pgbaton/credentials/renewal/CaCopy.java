@@ -5,6 +5,7 @@ import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.LiveCredentials;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,14 @@ import org.jspecify.annotations.Nullable;
 public record CaCopy(
         ControlHosts hosts, List<Part> parts, @Nullable String refusal) {
 
-    /// All files of one hash bucket of a subdirectory, by name.
-    public record Part(String directory, int bucket, String version, Map<String, String> files) {
+    /// All files of one hash bucket of a subdirectory, by name. They are bytes, because the codec alters line breaks
+    /// in strings.
+    public record Part(String directory, int bucket, String version, Map<String, byte[]> files) {
+        /// Returns a file as ISO 8859-1, which preserves any bytes.
+        public String text(String name) {
+            return new String(files.getOrDefault(name, new byte[0]), StandardCharsets.ISO_8859_1);
+        }
+
         public String key() {
             return directory + "/" + bucket;
         }
