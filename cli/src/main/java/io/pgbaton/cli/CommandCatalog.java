@@ -22,6 +22,13 @@ import io.pgbaton.cli.cluster.FleetWatchCommand;
 import io.pgbaton.cli.cluster.ServicePauseCommand;
 import io.pgbaton.cli.cluster.ServiceStatusCommand;
 import io.pgbaton.cli.cluster.ServiceUnpauseCommand;
+import io.pgbaton.cli.control.ControlBackupCommand;
+import io.pgbaton.cli.control.ControlInviteCommand;
+import io.pgbaton.cli.control.ControlPromoteCommand;
+import io.pgbaton.cli.control.ControlRemoveCommand;
+import io.pgbaton.cli.control.ControlShowCommand;
+import io.pgbaton.cli.control.ControlSyncCommand;
+import io.pgbaton.cli.control.InitCommand;
 import io.pgbaton.cli.daemon.DaemonStartCommand;
 import io.pgbaton.cli.daemon.DaemonStopCommand;
 import io.pgbaton.cli.doctor.DoctorCommand;
@@ -77,8 +84,8 @@ import io.pgbaton.cli.security.TokenJoinCommand;
 import io.pgbaton.cli.security.TokenLinkCommand;
 import io.pgbaton.cli.security.TokenRevokeCommand;
 import io.pgbaton.cli.session.GlobalOptions;
-import io.pgbaton.cli.setup.InitCommand;
 import io.pgbaton.cli.setup.JoinCommand;
+import io.pgbaton.cli.setup.NodeRepairCommand;
 import io.pgbaton.cli.standby.StandbyCloneCommand;
 import io.pgbaton.cli.standby.StandbyFollowCommand;
 import io.pgbaton.cli.standby.StandbyPromoteCommand;
@@ -135,6 +142,15 @@ final class CommandCatalog {
                 new Entry("zsh", () -> new CompletionCommand.Zsh(fullTree)),
                 new Entry("fish", () -> new CompletionCommand.Fish(fullTree)));
         tree.object(
+                "control",
+                "Manage the control hosts",
+                new Entry("show", ControlShowCommand::new),
+                new Entry("invite", ControlInviteCommand::new),
+                new Entry("remove", ControlRemoveCommand::new),
+                new Entry("promote", ControlPromoteCommand::new),
+                new Entry("backup", ControlBackupCommand::new),
+                new Entry("sync", ControlSyncCommand::new));
+        tree.object(
                 "daemon",
                 "Control the agent on this host (status, pause and unpause are aliases for the service commands)",
                 new Entry("start", DaemonStartCommand::new),
@@ -158,6 +174,7 @@ final class CommandCatalog {
                 new Entry("check", NodeCheckCommand::new),
                 new Entry("rejoin", NodeRejoinCommand::new),
                 new Entry("reinit", NodeReinitCommand::new),
+                new Entry("repair", NodeRepairCommand::new),
                 new Entry("emergency-promote", NodeEmergencyPromoteCommand::new),
                 new Entry("service", NodeServiceCommand::new),
                 new Entry("enrol", NodeEnrolCommand::new));

@@ -1,9 +1,11 @@
 package io.pgbaton.cli.host;
 
+import io.pgbaton.credentials.ControlHosts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// The default environment variables of the CLI on a host that `init` or `join` has set up.
 public final class CliDefaults {
@@ -19,6 +21,9 @@ public final class CliDefaults {
             return environment;
         }
         Map<String, String> all = new HashMap<>(HostFiles.readProperties(file));
+        Optional.ofNullable(all.get(CREDENTIALS))
+                .flatMap(directory -> ControlHosts.in(Path.of(directory)).readIfValid())
+                .ifPresent(hosts -> all.putAll(hosts.addedTo(all)));
         if (!Files.isReadable(Path.of(all.getOrDefault(CREDENTIALS, ""), "fleet.crt"))
                 || Files.exists(Path.of(environment.getOrDefault("HOME", "/"), ".config/pgbaton/fleet.crt"))) {
             all.remove(CREDENTIALS);

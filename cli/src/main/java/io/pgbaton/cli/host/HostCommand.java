@@ -41,7 +41,11 @@ public record HostCommand(List<String> words, String input, Map<String, String> 
 
     /// Returns the standard output, or fails with the program's error message.
     public String run() {
-        ProcessResult output = attempt();
+        return run(TIMEOUT);
+    }
+
+    public String run(Duration timeout) {
+        ProcessResult output = attempt(timeout);
         if (!output.succeeded()) {
             throw CommandFailed.badConfig(words.get(words.indexOf("--") + 1) + " failed: " + output.problem());
         }
@@ -49,16 +53,20 @@ public record HostCommand(List<String> words, String input, Map<String, String> 
     }
 
     public ProcessResult attempt() {
+        return attempt(TIMEOUT);
+    }
+
+    public ProcessResult attempt(Duration timeout) {
         ProcessBuilder builder = new ProcessBuilder(words).directory(new File("/"));
         // The caller's libpq settings could select another server.
         builder.environment().keySet().removeIf(name -> name.startsWith("PG") && !name.startsWith("PGBATON_"));
         builder.environment().putAll(environment);
         try {
-            return ProcessResult.of(builder, input, TIMEOUT);
+            return ProcessResult.of(builder, input, timeout);
         } catch (IOException e) {
             return new ProcessResult(127, "", String.valueOf(e.getMessage()));
         } catch (TimeoutException _) {
-            return new ProcessResult(124, "", "timed out after " + TIMEOUT.toMinutes() + " minutes");
+            return new ProcessResult(124, "", "timed out after " + timeout.toMinutes() + " minutes");
         }
     }
 

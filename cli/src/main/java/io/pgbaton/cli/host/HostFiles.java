@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -26,13 +28,51 @@ public final class HostFiles {
 
     /// Atomically replaces a file in a directory of root. `owner` and `mode` are arguments of `chown` and `chmod`.
     public static void write(Path file, String text, String owner, String mode) {
+        Path staged = file.resolveSibling("." + file.getFileName() + ".staged");
         try {
-            PrivateFile.write(file, text);
+            PrivateFile.write(staged, text);
         } catch (IOException e) {
             throw CommandFailed.badConfig("cannot write " + file + ": " + e);
         }
-        HostCommand.of("chmod", mode, file).run();
-        HostCommand.of("chown", owner, file).run();
+        HostCommand.of(
+                        "sh",
+                        "-ec",
+                        "chown $1 \"$3\"; chmod $2 \"$3\"; mv -T \"$3\" \"$4\"; sync \"${4%/*}\"",
+                        "sh",
+                        owner,
+                        mode,
+                        staged,
+                        file)
+                .run();
+    }
+
+    /// Sets properties in a file of root, and removes those with an empty value. Other lines, the owner and the mode
+    /// are kept.
+    public static void update(Path file, Map<String, String> changes) {
+        Map<String, String> current = readProperties(file);
+        if (changes.entrySet().stream()
+                .anyMatch(change -> !change.getValue().equals(current.getOrDefault(change.getKey(), "")))) {
+            Map<String, String> added = new HashMap<>(changes);
+            added.values().removeIf(String::isEmpty);
+            String[] access =
+                    HostCommand.of("stat", "-Lc", "%u:%g %a", file).run().split(" ", 2);
+            write(file, without(read(file), changes.keySet()) + properties(added), access[0], access[1]);
+        }
+    }
+
+    /// Removes properties, with their continuation lines, from the text of a file.
+    public static String without(String text, Set<String> names) {
+        StringBuilder kept = new StringBuilder();
+        boolean continued = false;
+        boolean removed = false;
+        for (String line : text.lines().toList()) {
+            String start = Blanks.strip(line);
+            removed = continued ? removed : names.contains(Blanks.strip(start.split("[=:\\s]", 2)[0]));
+            continued = (continued || !start.matches("[#!].*"))
+                    && (line.length() - line.replaceFirst("\\\\+$", "").length()) % 2 == 1;
+            kept.append(removed ? "" : line + "\n");
+        }
+        return kept + (continued && !removed ? "\n" : "");
     }
 
     public static String read(Path file) {

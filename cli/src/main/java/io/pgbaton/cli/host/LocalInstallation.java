@@ -3,7 +3,9 @@ package io.pgbaton.cli.host;
 import io.pgbaton.cli.outcome.CommandFailed;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ public record LocalInstallation(Path home) {
     public static final Path NEEDRESTART_EXCEPTION = Path.of("/etc/needrestart/conf.d/pgbaton.conf");
 
     private static final Path DEFAULT_HOME = Path.of("/opt/pgbaton");
+    private static final int PROBE_MILLIS = 3_000;
 
     /// Prefers the link that an upgrade moves.
     public static LocalInstallation of(Map<String, String> environment) {
@@ -65,29 +68,61 @@ public record LocalInstallation(Path home) {
     }
 
     public void enable(String unit) {
-        install(unit);
+        install(unit.replaceFirst("@.*[.]", "@."));
         HostCommand.of("systemctl", "enable", "--now", unit).run();
     }
 
-    /// Starts the agent's unit, and keeps needrestart from restarting it together with PostgreSQL.
-    public void enableAgent() {
+    /// Adds settings to a unit, without restarting it.
+    public static void extend(String unit, String settings) {
+        Path directory = Path.of("/etc/systemd/system", unit + ".d");
+        HostCommand.of("mkdir", "-p", "-m", "755", directory).run();
+        HostFiles.write(
+                directory.resolve("10-pgbaton.conf"),
+                "# Written by pgbaton. Make changes with systemctl edit.\n" + settings,
+                "root:",
+                "644");
+        HostCommand.of("systemctl", "daemon-reload").run();
+    }
+
+    /// Starts an agent's unit, and keeps needrestart from restarting it together with PostgreSQL.
+    public void enableAgent(String unit) {
         if (!Files.exists(NEEDRESTART_EXCEPTION)) {
             HostCommand.of("install", "-Dm644", home.resolve("systemd/needrestart.conf"), NEEDRESTART_EXCEPTION)
                     .run();
         }
-        enable("pgbaton-agent.service");
+        enable(unit + ".service");
+    }
+
+    public static boolean isFreePort(int port) {
+        try (ServerSocket _ = new ServerSocket(port)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     public static void requireFreePort(int port, String purpose) {
-        try (ServerSocket _ = new ServerSocket(port)) {
-            // Binding is the test.
-        } catch (IOException e) {
+        if (!isFreePort(port)) {
             throw CommandFailed.badConfig(
                     "port " + port + ", which " + purpose + " needs, is in use: find the program with ss -ltnp");
         }
     }
 
-    public static void requireResolvable(String host) {
+    /// Fails unless a connection to `host` on this free port arrives here. That also holds behind a forwarded address.
+    public static void requireOwnName(String host, int port) {
+        requireResolvable(host);
+        try (ServerSocket listener = new ServerSocket(port);
+                Socket probe = new Socket()) {
+            listener.setSoTimeout(PROBE_MILLIS);
+            probe.connect(new InetSocketAddress(host, port), PROBE_MILLIS);
+            listener.accept().close();
+        } catch (IOException _) {
+            throw CommandFailed.badConfig("--host " + host + " does not lead to this host on port " + port
+                    + ": correct the name, or open that port");
+        }
+    }
+
+    private static void requireResolvable(String host) {
         try {
             InetAddress.getAllByName(host);
         } catch (UnknownHostException _) {

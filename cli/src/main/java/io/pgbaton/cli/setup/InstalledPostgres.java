@@ -2,7 +2,10 @@ package io.pgbaton.cli.setup;
 
 import io.pgbaton.cli.host.HostCommand;
 import io.pgbaton.cli.host.HostFiles;
+import io.pgbaton.cli.member.AgentRoles;
+import io.pgbaton.cli.member.RoleScript;
 import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.contracts.id.PostgresVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -12,13 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The server programs of one PostgreSQL version on this host.
-record InstalledPostgres(String bindir, int major) {
+public record InstalledPostgres(String bindir, int major) {
 
     private static final int OLDEST = 13;
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
     /// Finds the programs of `major`, or the newest, in `chosen` or else in the packages' directories and `PATH`.
-    static InstalledPostgres find(@Nullable Path chosen, Optional<Integer> major) {
+    public static InstalledPostgres find(@Nullable Path chosen, Optional<Integer> major) {
         Stream<Path> packaged = Stream.concat(
                         HostFiles.list(Path.of("/usr/lib/postgresql")).stream(),
                         HostFiles.list(Path.of("/usr")).stream()
@@ -41,11 +44,11 @@ record InstalledPostgres(String bindir, int major) {
                         + " or later, or specify their directory with --pg-bindir"));
     }
 
-    HostCommand program(String name) {
+    public HostCommand program(String name) {
         return HostCommand.of(Path.of(bindir, name));
     }
 
-    HostCommand initdb(Path directory) {
+    public HostCommand initdb(Path directory) {
         return program("initdb")
                 .with(
                         "-D",
@@ -54,5 +57,20 @@ record InstalledPostgres(String bindir, int major) {
                         "--encoding=UTF8",
                         "--auth-local=peer",
                         "--auth-host=scram-sha-256");
+    }
+
+    /// Returns the SQL that creates an agent's role with the lowest privileges that this version allows.
+    public String agentRole(String role, String password, int port) {
+        String creation = hasGrantableAdministration()
+                ? new RoleScript(new AgentRoles(role, role, "postgres", Integer.toString(port))).sql()
+                : """
+                SELECT 'CREATE ROLE %1$s' WHERE to_regrole('%1$s') IS NULL \\gexec
+                ALTER ROLE %1$s LOGIN REPLICATION SUPERUSER;
+                """.formatted(role);
+        return creation + "ALTER ROLE " + role + " PASSWORD '" + RolePasswords.verifier(password) + "';\n";
+    }
+
+    boolean hasGrantableAdministration() {
+        return new PostgresVersion(major).has(PostgresVersion.Feature.GRANTABLE_ADMINISTRATION);
     }
 }

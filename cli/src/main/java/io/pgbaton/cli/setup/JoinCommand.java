@@ -9,7 +9,7 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.text.ByteOrderMark;
-import io.pgbaton.credentials.JsonFile;
+import io.pgbaton.credentials.PemFile;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.JoinToken;
@@ -19,6 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "join",
         customSynopsis = "pgbaton join TOKEN --cluster NAME [--host NAME] [OPTIONS]",
         description = {
-            "Adds this host to a cluster. The first host becomes the primary, with its running PostgreSQL server or a new one. Later hosts are cloned from the primary.",
+            "Adds this host to a cluster. The first host becomes the primary, with its running PostgreSQL server or a new one. Later hosts are cloned from the primary, unless they already run a standby of it.",
             "--host is the name or address at which other hosts reach this one (default: its address on the route to the control host). Run the command as root. Running it again finishes an interrupted setup."
         },
         footer = {
@@ -60,6 +62,24 @@ public final class JoinCommand implements Verb {
             description = "PostgreSQL programs (default: those of the server's version, or the newest installed)")
     private @Nullable Path bindir;
 
+    @Option(names = "--witness", description = "Add a witness, which has no server")
+    private boolean witness;
+
+    @Option(
+            names = "--server-ca",
+            paramLabel = "FILE",
+            description =
+                    "Keep the servers' own TLS certificates, which this CA has signed. Use it on all hosts of the cluster")
+    private @Nullable Path serverCa;
+
+    @Option(
+            names = "--aliases",
+            paramLabel = "NAME",
+            split = ",",
+            description =
+                    "Further names for the node's certificate, such as a virtual address. The token must list them")
+    private List<String> aliases = new ArrayList<>();
+
     @Option(
             names = "--restart",
             description = "Allow restarting a server that contains data, if its settings require it")
@@ -82,15 +102,49 @@ public final class JoinCommand implements Verb {
         if (!location.matches("[\\w.-]{1,63}")) {
             throw CommandFailed.badConfig("--location must have 1 to 63 letters, digits, _, - or .");
         }
+        if (witness && (dataDirectory != null || bindir != null || restart)) {
+            throw CommandFailed.badConfig("a witness has no server: omit --data-directory, --pg-bindir and --restart");
+        }
+        if (!aliases.stream().allMatch(CertificateHosts::isHost)) {
+            throw CommandFailed.badConfig("--aliases must be host names or IP addresses");
+        }
         JoinToken join = JoinToken.parse(ByteOrderMark.without(token));
         LocalInstallation.requireRootAndSystemd();
-        SetupPlan.exclusively(() -> setUp(session, join, cluster));
+        SetupPlan.exclusively(
+                witness ? () -> setUpWitness(session, join, cluster) : () -> setUp(session, join, cluster));
         return ExitCode.SUCCESS;
     }
 
+    private void setUpWitness(Session session, JoinToken join, ClusterId cluster) {
+        SetupPlan plan = new SetupPlan(session, WitnessSetup.name(cluster));
+        if (plan.isDone(NodeSetup.LAST_STEP)) {
+            plan.print();
+            return;
+        }
+        WitnessSetup setup = WitnessSetup.stored(cluster).read().orElseGet(() -> {
+            requireAbsent(WitnessSetup.conf(cluster));
+            int port = WitnessSetup.freePort();
+            return new WitnessSetup(
+                    applicant(session, join, cluster, AdmissionRequest.Applicant.WITNESS, port),
+                    location,
+                    port,
+                    checkedServerCa());
+        });
+        NodeAdmissionClient client =
+                new NodeAdmissionClient(session, join, setup.applicant(), WitnessSetup.conf(cluster));
+        setup.addSteps(plan, client, LocalInstallation.of(session.environment()));
+        plan.print();
+        if (dryRun) {
+            session.result("dry run: nothing was changed");
+            return;
+        }
+        SetupPlan.remember(WitnessSetup.stored(cluster), setup);
+        client.takePlace();
+        plan.run();
+    }
+
     private void setUp(Session session, JoinToken join, ClusterId cluster) {
-        JsonFile<JoiningNode> stored = new JsonFile<>(SetupPlan.DIRECTORY.resolve("join.json"), JoiningNode.class);
-        JoiningNode node = stored.read().orElseGet(() -> describeHost(session, join, cluster));
+        JoiningNode node = JoiningNode.STORED.read().orElseGet(() -> describeHost(session, join, cluster));
         if (!node.cluster().equals(cluster)
                 || session.host()
                         .filter(host -> !host.equals(node.applicant().host()))
@@ -115,7 +169,7 @@ public final class JoinCommand implements Verb {
             session.result("dry run: nothing was changed");
             return;
         }
-        SetupPlan.remember(stored, node);
+        SetupPlan.remember(JoiningNode.STORED, node);
         if (!setup.takePlace()) {
             session.result("Another host joined first.");
             plan = setup.plan(restart);
@@ -129,10 +183,7 @@ public final class JoinCommand implements Verb {
     }
 
     private JoiningNode describeHost(Session session, JoinToken join, ClusterId cluster) {
-        if (Files.exists(JoiningNode.AGENT_CONF)) {
-            throw CommandFailed.badConfig(JoiningNode.AGENT_CONF
-                    + " belongs to an existing installation, which this command does not change");
-        }
+        requireAbsent(JoiningNode.AGENT_CONF);
         ServerLayout server = ServerLayout.find(dataDirectory, bindir);
         HostCommand.of("id", ServerLayout.USER).run();
         LocalInstallation.requireFreePort(JoiningNode.HTTP_PORT, "the agent");
@@ -140,22 +191,45 @@ public final class JoinCommand implements Verb {
         if (!server.exists()) {
             LocalInstallation.requireFreePort(server.port(), "PostgreSQL");
         }
+        String layout = server.describe() + (serverCa == null ? "" : ", and --server-ca");
         return new JoiningNode(
-                new AdmissionRequest.Applicant(
-                        cluster,
-                        session.host().map(JoinCommand::requireResolvable).orElseGet(() -> localAddress(join)),
-                        server.describe(),
-                        RolePasswords.random()),
+                applicant(session, join, cluster, layout, JoiningNode.HTTP_PORT),
                 server,
                 location,
-                !server.exists());
+                !server.exists(),
+                checkedServerCa());
     }
 
-    private static String requireResolvable(String host) {
+    private AdmissionRequest.Applicant applicant(
+            Session session, JoinToken join, ClusterId cluster, String layout, int port) {
+        return new AdmissionRequest.Applicant(
+                cluster,
+                session.host().map(host -> requireOwnName(host, port)).orElseGet(() -> localAddress(join)),
+                layout,
+                RolePasswords.random(),
+                aliases);
+    }
+
+    private @Nullable String checkedServerCa() {
+        if (serverCa == null) {
+            return null;
+        }
+        var _ = PemFile.certificates(serverCa);
+        return serverCa.toAbsolutePath().toString();
+    }
+
+    private static void requireAbsent(Path conf) {
+        if (Files.exists(conf)) {
+            throw CommandFailed.badConfig(
+                    conf + " belongs to an existing installation, which this command does not change");
+        }
+    }
+
+    private static String requireOwnName(String host, int port) {
         if (CertificateHosts.isLoopback(host)) {
             throw CommandFailed.badConfig("--host " + host + " cannot be reached from other hosts");
         }
-        LocalInstallation.requireResolvable(host);
+        LocalInstallation.requireOwnName(host, port);
         return host;
     }
 

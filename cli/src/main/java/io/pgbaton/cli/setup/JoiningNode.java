@@ -1,20 +1,29 @@
 package io.pgbaton.cli.setup;
 
 import io.pgbaton.cli.host.HostFiles;
-import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.JsonFile;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
 import io.pgbaton.credentials.renewal.NodeAdmission;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The choices of `pgbaton join`, which are stored for a repeated run.
-record JoiningNode(AdmissionRequest.Applicant applicant, ServerLayout server, String location, boolean serverIsNew) {
+///
+/// @param serverCa the file with the CA of the servers' own certificates, or null if they use the fleet's
+record JoiningNode(
+        AdmissionRequest.Applicant applicant,
+        ServerLayout server,
+        String location,
+        boolean serverIsNew,
+        @Nullable String serverCa) {
+
+    static final JsonFile<JoiningNode> STORED =
+            new JsonFile<>(SetupPlan.DIRECTORY.resolve("join.json"), JoiningNode.class);
 
     static final String ROLE = "pgbaton";
     static final int HTTP_PORT = 8008;
@@ -28,13 +37,7 @@ record JoiningNode(AdmissionRequest.Applicant applicant, ServerLayout server, St
 
     String agentConf(NodeAdmission admission, Map<String, String> fleetSettings) {
         String host = applicant.host();
-        boolean ipv6 = host.contains(":");
-        String name = cluster() + "-" + admission.node();
-        Map<String, String> settings = new LinkedHashMap<>();
-        settings.put("cluster", cluster().name());
-        settings.put("node_id", admission.node().toString());
-        settings.put("node_name", NodeName.isUsable(name) ? name : "node-" + admission.node());
-        settings.put("location", location);
+        Map<String, String> settings = AgentFiles.identity(cluster(), admission.node(), location);
         settings.put(
                 "conninfo",
                 "host=" + host + " port=" + server.port() + " user=" + ROLE + " dbname=postgres connect_timeout=2");
@@ -48,11 +51,9 @@ record JoiningNode(AdmissionRequest.Applicant applicant, ServerLayout server, St
                         + (admission.first() ? "" : " -h '*'") + "\"");
         settings.put("passfile", PASSFILE.toString());
         settings.put("credentials", CREDENTIALS.path().toString());
-        settings.put("http_listen", (ipv6 ? "[::]:" : "0.0.0.0:") + HTTP_PORT);
-        settings.put("advertised_url", "https://" + (ipv6 ? "[" + host + "]" : host) + ":" + HTTP_PORT);
+        Optional.ofNullable(serverCa).ifPresent(file -> settings.put("peer_sslrootcert", file));
+        settings.putAll(AgentFiles.listeners(host, HTTP_PORT));
         new TreeMap<>(fleetSettings).forEach(settings::putIfAbsent);
-        return settings.entrySet().stream()
-                .map(setting -> setting.getKey() + " = " + AgentConf.quoted(setting.getValue()) + "\n")
-                .collect(Collectors.joining());
+        return AgentFiles.format(settings);
     }
 }

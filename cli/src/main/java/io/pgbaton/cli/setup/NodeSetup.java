@@ -1,51 +1,26 @@
 package io.pgbaton.cli.setup;
 
-import io.pgbaton.cli.client.FailoverClient;
-import io.pgbaton.cli.host.CliDefaults;
-import io.pgbaton.cli.host.HostCommand;
-import io.pgbaton.cli.host.HostFiles;
 import io.pgbaton.cli.host.LocalInstallation;
+import io.pgbaton.cli.host.ProcessResult;
 import io.pgbaton.cli.outcome.CommandFailed;
-import io.pgbaton.cli.outcome.ExitCode;
-import io.pgbaton.cli.request.OperatorRequest;
-import io.pgbaton.cli.request.RequestOptions;
-import io.pgbaton.cli.request.RequestRunner;
-import io.pgbaton.cli.security.EnrolledNode;
-import io.pgbaton.cli.security.HostEnrollment;
-import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
-import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.request.CloneOptions;
-import io.pgbaton.contracts.request.Request;
-import io.pgbaton.contracts.request.RequestStatus;
-import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.credentials.renewal.JoinToken;
-import io.pgbaton.credentials.renewal.NodeAdmission;
-import io.pgbaton.credentials.renewal.NodeEnrollment;
-import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 
 /// The steps of `pgbaton join`.
 final class NodeSetup {
 
     static final String LAST_STEP = "verify";
 
-    /// The access token is valid for an hour.
-    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(50);
+    private static final String UNIT = "pgbaton-agent";
 
     private final Session session;
     private final JoiningNode node;
     private final ServerLayout server;
     private final LocalInstallation installation;
-    private final NodeEnrollment enrollment;
-    private NodeAdmission admission;
+    private final NodeAdmissionClient client;
 
     /// Asks the control host which role this host would get.
     NodeSetup(Session session, JoinToken token, JoiningNode node) {
@@ -53,86 +28,107 @@ final class NodeSetup {
         this.node = node;
         this.server = node.server();
         this.installation = LocalInstallation.of(session.environment());
-        this.enrollment = new NodeEnrollment(token);
-        this.admission = admit(true);
+        this.client = new NodeAdmissionClient(session, token, node.applicant(), JoiningNode.AGENT_CONF);
     }
 
-    private NodeAdmission admit(boolean dryRun) {
-        try {
-            return enrollment.admit(node.applicant(), dryRun);
-        } catch (NodeEnrollment.Failure e) {
-            throw new CommandFailed(
-                    e.isUnreachable() ? ExitCode.CONNECTION : ExitCode.BAD_CONFIG,
-                    PrintableText.of(String.valueOf(e.getMessage())));
-        }
-    }
-
-    /// Takes a place in the cluster. Returns false if the role differs from the planned one, because another host
-    /// joined at the same time.
     boolean takePlace() {
-        boolean planned = admission.first();
-        admission = admit(false);
-        return admission.first() == planned;
-    }
-
-    private NodeAdmission.NodeSecrets secrets() {
-        return Objects.requireNonNull(admission.secrets());
+        return client.takePlace();
     }
 
     /// Checks the server and returns the remaining steps.
     SetupPlan plan(boolean restartAllowed) {
         SetupPlan plan = new SetupPlan(session, "join");
-        plan.add("files", "write " + JoiningNode.AGENT_CONF + " for " + server.describe(), this::writeFiles);
         plan.add(
-                "enroll",
-                "obtain a certificate for " + node.applicant().host(),
-                () -> new HostEnrollment(
-                                JoinToken.parse(secrets().joinToken()),
-                                Optional.of(new EnrolledNode(AgentConf.read(JoiningNode.AGENT_CONF))),
-                                JoiningNode.CREDENTIALS)
-                        .run(List.of(node.applicant().host())));
-        if (admission.first()) {
-            planPrimary(plan, restartAllowed);
+                "files",
+                "write " + JoiningNode.AGENT_CONF + " for " + server.describe(),
+                () -> client.writeFiles(
+                        node.agentConf(
+                                client.admission(), client.secrets().settings().agent()),
+                        JoiningNode.PASSFILE));
+        client.planEnrollment(plan);
+        boolean first = client.admission().first();
+        boolean existingStandby = !first
+                && (plan.isDone("upstream")
+                        || (!plan.isDone("stop")
+                                && !plan.isDone("empty")
+                                && server.runs()
+                                && ServerInspection.of(server).standby()));
+        if (first || existingStandby) {
+            planRunningServer(plan, restartAllowed);
         } else {
             planStandby(plan);
         }
-        plan.add("agent", "start pgbaton-agent", installation::enableAgent);
+        plan.add("agent", "start pgbaton-agent", () -> installation.enableAgent(UNIT));
+        if (first) {
+            plan.add(
+                    "member",
+                    "register this node as the primary of the new cluster " + node.cluster(),
+                    () -> client.registration(UNIT).asPrimary());
+        } else if (existingStandby) {
+            plan.add(
+                    "member",
+                    "stream as a node of " + node.cluster() + ", and drop the former replication slot",
+                    () -> {
+                        client.registration(UNIT).awaitReady();
+                        SetupPlan.retry(UNIT, new ExistingStandby(node, client)::dropFormerSlot);
+                    });
+        } else {
+            plan.add(
+                    "member",
+                    "clone the primary of " + node.cluster(),
+                    () -> client.registration(UNIT).asClone(server.debianName() != null));
+        }
         plan.add(
-                "member",
-                (admission.first() ? "register this node as the primary of the new cluster " : "clone the primary of ")
-                        + node.cluster(),
-                this::becomeMember);
+                "units",
+                "make the agent's unit wait for the server's volumes",
+                new HostIntegration(server)::extendUnits);
         plan.add(
                 LAST_STEP,
-                admission.first() ? "check that this node is the primary" : "wait until this standby can take over",
-                () -> SetupPlan.retry("pgbaton-agent", this::requireReady));
+                first ? "check that this node is the primary" : "wait until this standby can take over",
+                () -> {
+                    client.registration(UNIT).awaitReady();
+                    requireValidCertificate();
+                });
         return plan;
     }
 
-    private void planPrimary(SetupPlan plan, boolean restartAllowed) {
+    private void planRunningServer(SetupPlan plan, boolean restartAllowed) {
         if (plan.isDone("release") || plan.isDone("agent")) {
             return;
         }
-        List<String> changes = new ArrayList<>(List.of("TLS"));
+        List<String> changes = new ArrayList<>(List.of(
+                node.serverCa() == null
+                        ? "TLS with this node's certificate in place of the current one"
+                        : "no TLS setting"));
         boolean restart = true;
         if (node.serverIsNew() && !plan.isDone("create")) {
+            if (node.serverCa() != null) {
+                throw CommandFailed.badConfig(
+                        "--server-ca needs a running server with its own certificate on the first host");
+            }
             plan.add("create", "create a server in " + server.data(), () -> {
                 server.create();
                 server.start();
             });
             changes.add("replication");
         } else if (server.runs() || !plan.isDone("configure")) {
-            ServerInspection found = inspectPrimary(restartAllowed);
+            ServerInspection found = inspect(restartAllowed);
             changes.addAll(found.restartChanges());
             changes.addAll(found.reloadChanges());
             restart = found.unused() || !found.restartChanges().isEmpty();
         }
         // The agent must be able to start before a running server is changed.
-        plan.add("check", "check the agent's configuration and its access to Kafka", this::checkAgent);
+        client.planCheck(plan);
+        if (!client.admission().first()) {
+            plan.add(
+                    "upstream",
+                    "check that this standby streams from the primary of " + node.cluster(),
+                    new ExistingStandby(node, client)::check);
+        }
         plan.add(
                 "configure",
                 "add the role pgbaton and its pg_hba.conf lines, and configure " + String.join(", ", changes),
-                () -> new ServerPreparation(server).configurePrimary(secrets().password()));
+                () -> new ServerPreparation(server).configure(client.secrets().password(), node.serverCa() != null));
         plan.add("autostart", "disable the operating system's start of this server", server::disableAutostart);
         if (restart) {
             plan.add("release", "stop PostgreSQL, which accepts no writes until it is registered", server::stop);
@@ -142,8 +138,17 @@ final class NodeSetup {
         }
     }
 
-    private ServerInspection inspectPrimary(boolean restartAllowed) {
+    private ServerInspection inspect(boolean restartAllowed) {
         ServerInspection found = ServerInspection.of(server);
+        if (found.standby() && client.admission().first()) {
+            throw CommandFailed.badConfig("the server in " + server.data() + " is a standby: join its primary first");
+        }
+        if (found.hasOwnTls() && node.serverCa() == null) {
+            throw CommandFailed.badConfig(
+                    "the server has its own TLS certificate or CA, which clients may depend on: to keep them, add --server-ca FILE with the CA that signed the servers' certificates");
+        }
+        requireValidCertificate();
+        warnAboutTlsClients();
         found.obstacle(server).ifPresent(obstacle -> {
             throw CommandFailed.badConfig(
                     "the server in " + server.data() + " " + obstacle + ": follow docs/installation/agents.md instead");
@@ -161,12 +166,12 @@ final class NodeSetup {
     }
 
     private void planStandby(SetupPlan plan) {
-        plan.add("check", "check the agent's configuration and its access to Kafka", this::checkAgent);
+        client.planCheck(plan);
         plan.add(
                 "primary",
                 "wait for the primary of " + node.cluster(),
                 () -> SetupPlan.retry("pgbaton-agent", () -> {
-                    if (!failover().hasPrimary(node.cluster())) {
+                    if (!client.failover().hasPrimary(node.cluster())) {
                         throw CommandFailed.badConfig(
                                 "the first host has not finished joining: finish it there, or follow the rollback in docs/installation/packages.md");
                     }
@@ -194,93 +199,43 @@ final class NodeSetup {
         }
     }
 
-    private void checkAgent() {
-        installation
-                .program("pgbaton-agent")
-                .with("--check-config", "-f", JoiningNode.AGENT_CONF)
+    private void warnAboutTlsClients() {
+        String clients = server.sql(
+                "SELECT string_agg(DISTINCT host(client_addr), ', ') FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE ssl;");
+        if (node.serverCa() == null && !clients.isEmpty()) {
+            session.progress(
+                    "warning: these clients use TLS: " + clients
+                            + ". Any that verifies the current certificate, or has a client certificate, cannot reconnect. To keep the TLS settings, use --server-ca.");
+        }
+    }
+
+    /// Connects as the other nodes will. An error from the server means that libpq has accepted its certificate.
+    private void requireValidCertificate() {
+        if (node.serverCa() == null) {
+            return;
+        }
+        String listening = server.sql("SHOW listen_addresses;");
+        ProcessResult login = server.postgres()
+                .program("psql")
+                .with("-Xw", "-c", "", "-h", node.applicant().host(), "-p", server.port())
                 .as(ServerLayout.USER)
-                .run();
-    }
-
-    private void writeFiles() {
-        HostCommand.of(
-                        "install",
-                        "-d",
-                        "-m",
-                        "700",
-                        "-o",
-                        ServerLayout.USER,
-                        "-g",
-                        ServerLayout.USER,
-                        "/var/lib/pgbaton",
-                        JoiningNode.CREDENTIALS.path())
-                .run();
-        HostFiles.write(
-                JoiningNode.AGENT_CONF,
-                "# All settings: " + installation.home() + "/conf/agent.conf\n"
-                        + node.agentConf(admission, secrets().settings().agent()),
-                "root:" + ServerLayout.USER,
-                "640");
-        // Any host matches, because the agent verifies a server's certificate before it logs in.
-        HostFiles.write(
-                JoiningNode.PASSFILE,
-                "*:*:*:" + JoiningNode.ROLE + ":" + secrets().password() + "\n",
-                ServerLayout.USER + ":",
-                "600");
-        if (!Files.exists(CliDefaults.FILE)) {
-            CliDefaults.write(secrets().settings().cli(), JoiningNode.CREDENTIALS.path());
-        }
-    }
-
-    private FailoverClient failover() {
-        Map<String, String> variables = new HashMap<>(secrets().settings().cli());
-        variables.put(CliDefaults.CREDENTIALS, JoiningNode.CREDENTIALS.path().toString());
-        variables.put("PGBATON_TOKEN", secrets().accessToken());
-        return session.with(variables).failover();
-    }
-
-    private boolean isMember(FailoverClient failover) {
-        return failover.view(node.cluster()).member(admission.node()).isPresent();
-    }
-
-    /// Waits with dry runs until the agent has reported and, for a standby, until the cluster has a primary.
-    private void becomeMember() {
-        FailoverClient failover = failover();
-        Request.Wish action = admission.first()
-                ? new Request.RegisterPrimary(admission.node())
-                : new Request.CloneStandby(
-                        admission.node(),
-                        null,
-                        new CloneOptions(
-                                true, null, server.debianName() == null ? null : CloneOptions.ExternalFiles.SAMEPATH));
-        OperatorRequest request = new OperatorRequest("join", node.cluster(), action, REQUEST_TIMEOUT);
-        SetupPlan.retry("pgbaton-agent", () -> {
-            if (!isMember(failover)) {
-                requireDone(RequestRunner.nested(session, failover, RequestOptions.silentDryRun())
-                        .submitAndWait(request));
-            }
-        });
-        if (!isMember(failover)) {
-            requireDone(new RequestRunner(session, failover, new RequestOptions()).submitAndWait(request));
-        }
-    }
-
-    private static void requireDone(RequestRunner.Result result) {
-        if (!result.isDone()) {
-            throw CommandFailed.badConfig(
-                    (result.status().state() == RequestStatus.State.RUNNING ? "the request is still running: " : "")
-                            + result.lastStep());
-        }
-    }
-
-    private void requireReady() {
-        ClusterView view = failover().view(node.cluster());
-        if (!(view.phase() instanceof Phase.Steady)
-                || view.member(admission.node())
-                        .filter(member -> member.electable() || view.isPrimary(member.node()))
-                        .isEmpty()) {
-            throw CommandFailed.badConfig(
-                    "node " + admission.node() + " is neither the primary nor an electable standby");
+                .withEnvironment(Map.of(
+                        "LC_ALL",
+                        "C",
+                        "PGSSLMODE",
+                        "verify-full",
+                        "PGSSLROOTCERT",
+                        node.serverCa(),
+                        "PGCONNECT_TIMEOUT",
+                        "10",
+                        "PGHOSTADDR",
+                        listening.matches("localhost|127.0.0.1") ? "127.0.0.1" : ""))
+                .attempt();
+        if (!login.succeeded()
+                && !login.err().contains("fe_sendauth")
+                && !login.err().contains("FATAL")) {
+            throw CommandFailed.badConfig("the other nodes could not verify this server as "
+                    + node.applicant().host() + ": " + login.problem() + ". Correct --host or --server-ca");
         }
     }
 }

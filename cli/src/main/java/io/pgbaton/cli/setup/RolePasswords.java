@@ -12,20 +12,20 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Generates passwords for database roles.
-final class RolePasswords {
+public final class RolePasswords {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int ITERATIONS = 4096;
 
     private RolePasswords() {}
 
-    static String random() {
+    public static String random() {
         return HexFormat.of().formatHex(randomBytes(24));
     }
 
     /// Returns the SCRAM verifier (RFC 5803) of an ASCII password, which keeps the password out of the server's
     /// log.
-    static String verifier(String password) {
+    public static String verifier(String password) {
         byte[] salt = randomBytes(16);
         Base64.Encoder base64 = Base64.getEncoder();
         try {

@@ -29,7 +29,7 @@ record ServerInspection(Map<String, String> settings, boolean unused, boolean st
                 'unused', NOT EXISTS (SELECT FROM pg_database WHERE oid >= 16384 UNION ALL
                                       SELECT FROM pg_roles WHERE oid >= 16384 AND rolname <> 'pgbaton' UNION ALL
                                       SELECT FROM pg_depend WHERE objid >= 16384
-                        AND objid IS DISTINCT FROM to_regproc('pgbaton_agent.set_password')::oid UNION ALL
+                        AND objid NOT IN (SELECT oid FROM pg_proc WHERE pronamespace = to_regnamespace('pgbaton_agent')) UNION ALL
                                       SELECT FROM pg_largeobject_metadata UNION ALL
                                       SELECT FROM pg_stat_replication));
             """;
@@ -86,26 +86,28 @@ record ServerInspection(Map<String, String> settings, boolean unused, boolean st
         return changes;
     }
 
-    /// Returns why the server cannot be set up automatically as a primary.
-    Optional<String> obstacle(ServerLayout server) {
+    /// Whether clients may depend on the server's certificate, or on its verification of theirs.
+    boolean hasOwnTls() {
         String certificate = setting("ssl_cert_file");
-        if (standby) {
-            return Optional.of("is a standby");
-        }
+        return (setting("ssl").equals("on")
+                        && !certificate.contains("snakeoil")
+                        && !Path.of(certificate).startsWith(HostFiles.ETC))
+                || (!setting("ssl_ca_file").isEmpty()
+                        && !Path.of(setting("ssl_ca_file")).startsWith(HostFiles.ETC));
+    }
+
+    /// Returns why the server cannot be set up automatically in its role.
+    Optional<String> obstacle(ServerLayout server) {
         if (setting("shared_preload_libraries").contains("repmgr")
                 || Files.exists(server.data().resolve("patroni.dynamic.json"))) {
             return Optional.of("is managed by repmgr or Patroni");
         }
-        if (setting("ssl").equals("on")
-                && !certificate.contains("snakeoil")
-                && !Path.of(certificate).startsWith(HostFiles.ETC)) {
-            return Optional.of("has its own TLS certificate, which clients may depend on");
+        if (standby && !setting("recovery_min_apply_delay").equals("0")) {
+            return Optional.of("is a delayed standby");
         }
-        if (!setting("ssl_ca_file").isEmpty()
-                && !Path.of(setting("ssl_ca_file")).startsWith(HostFiles.ETC)) {
-            return Optional.of("verifies client certificates with its own CA");
-        }
-        if (hasRole && !HostFiles.read(Path.of(setting("hba_file"))).contains(ServerPreparation.HBA_MARKER)) {
+        if (hasRole
+                && !standby
+                && !HostFiles.read(Path.of(setting("hba_file"))).contains(ServerPreparation.HBA_MARKER)) {
             return Optional.of("already has a role named pgbaton");
         }
         if (setting("allow_alter_system").equals("off")) {

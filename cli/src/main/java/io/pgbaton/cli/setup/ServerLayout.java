@@ -85,6 +85,10 @@ record ServerLayout(
                 .filter(line -> !line.isEmpty());
     }
 
+    Optional<String> postmaster() {
+        return pidFileLine(data(), 1);
+    }
+
     Path data() {
         return Path.of(dataDirectory);
     }
@@ -115,7 +119,21 @@ record ServerLayout(
     }
 
     boolean exists() {
-        return !HostFiles.list(data()).isEmpty();
+        return !contents().isEmpty();
+    }
+
+    List<Path> contents() {
+        return HostFiles.list(data()).stream()
+                .filter(entry -> !entry.endsWith("lost+found"))
+                .toList();
+    }
+
+    /// `initdb` refuses this directory of a mount point, and a base backup cannot read it. `fsck` recreates it.
+    void removeLostAndFound() {
+        Path directory = data().resolve("lost+found");
+        if (Files.isDirectory(directory)) {
+            HostCommand.of("rmdir", directory).run();
+        }
     }
 
     boolean runs() {
@@ -150,7 +168,8 @@ record ServerLayout(
         if (!Files.exists(parent)) {
             HostCommand.of("install", "-d", "-o", USER, "-g", USER, parent).run();
         }
-        if (!Files.exists(data())) {
+        if (!exists()) {
+            removeLostAndFound();
             HostCommand.of("install", "-d", "-m", "700", "-o", USER, "-g", USER, data())
                     .run();
         }

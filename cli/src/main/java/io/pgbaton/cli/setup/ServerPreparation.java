@@ -1,11 +1,8 @@
 package io.pgbaton.cli.setup;
 
 import io.pgbaton.cli.host.HostCommand;
-import io.pgbaton.cli.member.AgentRoles;
-import io.pgbaton.cli.member.RoleScript;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.security.PostgresTls;
-import io.pgbaton.contracts.id.PostgresVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prepares the local PostgreSQL server for its agent.
-record ServerPreparation(ServerLayout server) {
+public record ServerPreparation(ServerLayout server) {
 
     static final String HBA_MARKER = "# Added by pgbaton join";
     private static final PostgresTls TLS = new PostgresTls(JoiningNode.CREDENTIALS, List.of(JoiningNode.ROLE));
@@ -28,12 +25,28 @@ record ServerPreparation(ServerLayout server) {
             mv "$file.new" "$file"
             """;
 
-    void configurePrimary(String password) {
-        ServerInspection found = ServerInspection.of(server);
-        HostCommand.of("sh", "-ec", PREPEND, "sh", found.setting("hba_file"), HBA_MARKER)
-                .as(ServerLayout.USER)
-                .reading(HBA_MARKER + "\n" + String.join("\n", TLS.hba()) + "\n\n")
+    public static void prependRules(String file, String owner, List<String> rules) {
+        HostCommand.of("sh", "-ec", PREPEND, "sh", file, HBA_MARKER)
+                .as(owner)
+                .reading(HBA_MARKER + "\n" + String.join("\n", rules) + "\n\n")
                 .run();
+    }
+
+    public static String alterSystem(Stream<String> assignments) {
+        return assignments.map(change -> "ALTER SYSTEM SET " + change + ";\n").collect(Collectors.joining());
+    }
+
+    /// A standby receives the role from its primary. With `ownTls`, the server's TLS settings are kept, so it cannot
+    /// verify the fleet's client certificates.
+    void configure(String password, boolean ownTls) {
+        ServerInspection found = ServerInspection.of(server);
+        server.removeLostAndFound();
+        prependRules(
+                found.setting("hba_file"),
+                ServerLayout.USER,
+                TLS.hba().stream()
+                        .map(rule -> ownTls ? rule.replace(" clientcert=verify-ca", "") : rule)
+                        .toList());
         Path inData = server.data().resolve("postgresql.conf");
         if (!Files.exists(inData)) {
             HostCommand.of("tee", inData)
@@ -42,26 +55,16 @@ record ServerPreparation(ServerLayout server) {
                             + "'\n")
                     .run();
         }
-        server.sql(roleScript() + "ALTER ROLE pgbaton PASSWORD '" + RolePasswords.verifier(password) + "';\n"
-                + Stream.of(found.restartChanges(), found.reloadChanges(), TLS.settings())
-                        .flatMap(List::stream)
-                        .map(change -> "ALTER SYSTEM SET " + change + ";\n")
-                        .collect(Collectors.joining())
-                + "SELECT pg_reload_conf();\n");
-    }
-
-    private String roleScript() {
-        if (!new PostgresVersion(server.postgres().major()).has(PostgresVersion.Feature.GRANTABLE_ADMINISTRATION)) {
-            return """
-                    SELECT 'CREATE ROLE pgbaton' WHERE to_regrole('pgbaton') IS NULL \\gexec
-                    ALTER ROLE pgbaton LOGIN REPLICATION SUPERUSER;
-                    """;
+        if (!found.standby()) {
+            server.sql(server.postgres().agentRole(JoiningNode.ROLE, password, server.port()));
+            new HostIntegration(server).restrictRole();
         }
-        // On Debian, a standby copies the configuration files through this role.
-        return new RoleScript(new AgentRoles(
-                                JoiningNode.ROLE, JoiningNode.ROLE, "postgres", Integer.toString(server.port())))
-                        .sql()
-                + (server.debianName() == null ? "" : "GRANT pg_read_server_files TO pgbaton;\n");
+        server.sql(alterSystem(Stream.of(
+                                found.restartChanges(),
+                                found.reloadChanges(),
+                                ownTls ? List.<String>of() : TLS.settings())
+                        .flatMap(List::stream))
+                + "SELECT pg_reload_conf();\n");
     }
 
     Path replacedData() {
@@ -77,7 +80,17 @@ record ServerPreparation(ServerLayout server) {
             server.create();
         }
         server.disableAutostart();
-        if (server.exists()) {
+        if (server.exists()
+                && (Files.isSymbolicLink(server.data())
+                        || HostCommand.of("mountpoint", "-q", server.data())
+                                .attempt()
+                                .succeeded())) {
+            HostCommand.of("install", "-d", "-m", "700", "-o", ServerLayout.USER, replacedData())
+                    .run();
+            HostCommand.of("mv", "--backup=numbered", "-t", replacedData())
+                    .with(server.contents().toArray())
+                    .run();
+        } else if (server.exists()) {
 
             HostCommand.of("mv", "-T", "--backup=numbered", server.data(), replacedData())
                     .run();

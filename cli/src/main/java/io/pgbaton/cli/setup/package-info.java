@@ -1,4 +1,4 @@
-/// `pgbaton init` and `pgbaton join`, which set up a control host and a database host.
+/// `pgbaton join`, which sets up a database host, and the parts that the setup of a control host shares with it.
 @NullMarked
 package io.pgbaton.cli.setup;
 

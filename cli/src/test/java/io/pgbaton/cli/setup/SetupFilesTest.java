@@ -14,9 +14,11 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +44,7 @@ class SetupFilesTest {
         Random random = new Random(1);
         String alphabet = " a'\"\\#=:$é";
         JoiningNode node = new JoiningNode(
-                new AdmissionRequest.Applicant(new ClusterId("orders"), "db1", "", ""), DEBIAN, "a", false);
+                new AdmissionRequest.Applicant(new ClusterId("orders"), "db1", "", "", null), DEBIAN, "a", false, null);
         for (int round = 0; round < 300; round++) {
             String value = random.ints(8, 0, alphabet.length())
                     .mapToObj(index -> alphabet.substring(index, index + 1))
@@ -70,8 +72,6 @@ class SetupFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ssl, on, own TLS certificate",
-        "ssl_ca_file, ca.crt, own CA",
         "shared_preload_libraries, repmgr, repmgr",
         "config_file, /srv/pg.conf, /srv/pg.conf",
         "allow_alter_system, off, ALTER SYSTEM"
@@ -92,5 +92,40 @@ class SetupFilesTest {
                 directory.resolve("cli.env"), "\uFEFFA='file' \r\nB=file\r\nPGBATON_CREDENTIALS=/nonexistent\r\n");
 
         assertThat(CliDefaults.apply(file, Map.of("B", "own"))).isEqualTo(Map.of("A", "file", "B", "own"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "server.crt, '', true",
+        "/etc/ssl/certs/ssl-cert-snakeoil.pem, '', false",
+        "/etc/ssl/certs/ssl-cert-snakeoil.pem, ca.crt, true",
+        "/etc/pgbaton/credentials/tls.crt, /etc/pgbaton/credentials/fleet.crt, false"
+    })
+    void recognizesTlsThatClientsDependOn(String certificate, String authority, boolean own) {
+        assertThat(new ServerInspection(
+                                Map.of("ssl", "on", "ssl_cert_file", certificate, "ssl_ca_file", authority),
+                                false,
+                                false,
+                                false)
+                        .hasOwnTls())
+                .isEqualTo(own);
+    }
+
+    @Test
+    void removingAPropertyKeepsAllOthers() throws IOException {
+        Random random = new Random(2);
+        List<String> lines = List.of("a=1", " a : 2", "a 3", "a=4\\", "ab=5\\", "b=6\\\\", "#a=7\\", "", "c=a");
+        for (int round = 0; round < 500; round++) {
+            String text = random.ints(5, 0, lines.size())
+                    .mapToObj(lines::get)
+                    .collect(Collectors.joining(round % 2 == 0 ? "\n" : "\r\n"));
+            Properties expected = new Properties();
+            expected.load(new StringReader(text));
+            expected.remove("a");
+            expected.setProperty("added", "1");
+            Properties actual = new Properties();
+            actual.load(new StringReader(HostFiles.without(text, Set.of("a")) + "added=1"));
+            assertThat(actual).as(text).isEqualTo(expected);
+        }
     }
 }

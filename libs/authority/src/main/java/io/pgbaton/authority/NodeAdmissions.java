@@ -55,6 +55,10 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
                 applicant.host(),
                 nonce,
                 roster.seats().isEmpty() && view.primary().isEmpty()));
+        require(
+                applicant.names().size() == 1 || token.limits().hosts().containsAll(applicant.names()),
+                "further names need a token that lists each name: run `pgbaton token join --hosts "
+                        + PrintableText.of(String.join(",", applicant.names())) + "` on the control host");
         if (known.isEmpty()) {
             checkNewHost(applicant, token, roster, seat);
             if (!request.dryRun()) {
@@ -63,7 +67,17 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
             }
         }
         return new NodeAdmission(
-                seat.node(), seat.first(), request.dryRun() ? null : secrets(roster, seat, view, token.limits()));
+                seat.node(),
+                seat.first(),
+                request.dryRun()
+                        ? null
+                        : secrets(
+                                roster,
+                                seat,
+                                view,
+                                applicant.names().stream()
+                                        .filter(token.limits().hosts()::contains)
+                                        .toList()));
     }
 
     /// Starts a new roster if the cluster has neither hosts nor a primary.
@@ -126,8 +140,12 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
         require(
                 token.used() < token.limits().nodes(),
                 "the token has reached its limit of " + token.limits().nodes() + " nodes");
+        boolean witness = applicant.layout().equals(AdmissionRequest.Applicant.WITNESS);
         require(
-                roster.layout().equals(applicant.layout()),
+                !witness || !seat.first(),
+                "cluster " + applicant.cluster() + " has no primary: join that host before the witness");
+        require(
+                witness || roster.layout().equals(applicant.layout()),
                 PrintableText.of("cluster " + applicant.cluster() + " uses " + roster.layout() + ", but this host has "
                         + applicant.layout()));
         List<String> patterns = token.limits().hosts();
@@ -151,18 +169,16 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
 
     /// Only the registration of the primary needs the role of an administrator.
     private NodeAdmission.NodeSecrets secrets(
-            ClusterRoster roster, ClusterRoster.Seat seat, ClusterView view, SharedJoinTokens.Limits limits) {
+            ClusterRoster roster, ClusterRoster.Seat seat, ClusterView view, List<String> listedNames) {
         ClusterId cluster = view.cluster();
         NodeAdmission.JoinSettings settings = new JsonFile<>(directory.joinSettings(), NodeAdmission.JoinSettings.class)
                 .read()
                 .orElseThrow(() -> new CredentialsException(directory.joinSettings() + " is missing"));
+        NodeAdmission.JoinSettings current =
+                directory.controlHosts().map(settings::reaching).orElse(settings);
         JoinTokens joins = new JoinTokens(directory, clock);
         joins.withdraw(cluster, seat.node());
-        JoinToken join = joins.create(
-                cluster,
-                seat.node(),
-                limits.hosts().contains(seat.host()) ? List.of(seat.host()) : List.of(),
-                JoinTokens.DEFAULT_VALIDITY);
+        JoinToken join = joins.create(cluster, seat.node(), listedNames, JoinTokens.DEFAULT_VALIDITY);
         Grant grant = new Grant(
                 seat.first() && view.primary().isEmpty() ? AccessRole.ADMIN : AccessRole.OPERATOR, cluster.name());
         String access = new TokenIssuer(CertificateAuthority.open(directory, clock))
@@ -174,7 +190,7 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
                         cluster,
                         seat.host() + " was admitted as node " + seat.node() + " of " + cluster,
                         Map.of("action", "join", "node", seat.node().toString()));
-        return new NodeAdmission.NodeSecrets(roster.password(), join.encoded(), access, settings);
+        return new NodeAdmission.NodeSecrets(roster.password(), join.encoded(), access, current);
     }
 
     public boolean isAdmitted(Identity.Node node) {

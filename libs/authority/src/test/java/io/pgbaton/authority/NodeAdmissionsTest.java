@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +53,7 @@ class NodeAdmissionsTest {
                 new AdmissionRequest(
                         token.id(),
                         token.secret(),
-                        new AdmissionRequest.Applicant(TestCa.ORDERS, host, layout, "nonce of " + host),
+                        new AdmissionRequest.Applicant(TestCa.ORDERS, host, layout, "nonce of " + host, null),
                         dryRun),
                 ClusterView.empty(TestCa.ORDERS));
     }
@@ -137,5 +138,33 @@ class NodeAdmissionsTest {
 
         assertThatThrownBy(() -> admit(token(null, 1, "db*"), "db1")).hasMessageContaining("another certificate");
         assertThat(admit(token(null, 1, "db1"), "db1").first()).isTrue();
+    }
+
+    @Test
+    void witnessNeedsAFirstHostButNotItsLayout() {
+        JoinToken token = token(null, 2);
+        assertThatThrownBy(() -> admit(token, "w1", AdmissionRequest.Applicant.WITNESS, false))
+                .hasMessageContaining("no primary");
+        admit(token, "db1");
+        assertThat(admit(token, "w1", AdmissionRequest.Applicant.WITNESS, false).first())
+                .isFalse();
+    }
+
+    @Test
+    void furtherNamesMustBeListedInTheToken() {
+        Function<JoinToken, NodeAdmission> withAlias = token -> admissions.admit(
+                new AdmissionRequest(
+                        token.id(),
+                        token.secret(),
+                        new AdmissionRequest.Applicant(TestCa.ORDERS, "db1", "", "", List.of("orders")),
+                        false),
+                ClusterView.empty(TestCa.ORDERS));
+        assertThatThrownBy(() -> withAlias.apply(token(null, 1, "*"))).hasMessageContaining("--hosts db1,orders");
+        assertThat(withAlias.apply(token(null, 1, "db1", "orders")).first()).isTrue();
+        assertThat(new JoinTokens(admissions.directory(), fleet)
+                        .open()
+                        .getFirst()
+                        .hosts())
+                .containsExactly("db1", "orders");
     }
 }

@@ -103,8 +103,7 @@ class PackageInstallationTest {
     private void assertDoctorAndBundle(DebianHosts hosts) {
         assertThat(hosts.attempt("control", "pgbaton security renew kafka --now; pgbaton doctor")
                         .output())
-                .contains("has not loaded its renewed certificate");
-        hosts.run("control", "systemctl restart pgbaton-kafka");
+                .contains("presents its current certificate");
         hosts.eventually("control", "pgbaton doctor --cluster orders");
         assertThat(
                         hosts.run(

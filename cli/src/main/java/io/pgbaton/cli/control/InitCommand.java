@@ -1,4 +1,4 @@
-package io.pgbaton.cli.setup;
+package io.pgbaton.cli.control;
 
 import io.pgbaton.cli.client.ServiceAddresses;
 import io.pgbaton.cli.host.HostFiles;
@@ -7,14 +7,23 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
+import io.pgbaton.cli.setup.InstalledPostgres;
+import io.pgbaton.cli.setup.RolePasswords;
+import io.pgbaton.cli.setup.SetupPlan;
+import io.pgbaton.contracts.text.ByteOrderMark;
+import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.JsonFile;
+import io.pgbaton.credentials.PemFile;
+import io.pgbaton.credentials.renewal.CertificateHosts;
+import io.pgbaton.credentials.renewal.JoinToken;
 import io.pgbaton.kafka.KafkaSecurity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,9 +41,15 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  pgbaton init --host control.example.org",
+            "  pgbaton init --host control2.example.org --join TOKEN",
+            "  pgbaton init --host control.example.org --restore control.tar.gz",
             "  pgbaton init --host 10.0.0.5 --kafka k1:9093,k2:9093 --kafka-config client.properties"
         })
 public final class InitCommand implements Verb {
+
+    private static final String NEW_FLEET = "for a new fleet";
+    private static final JsonFile<String> ORIGIN =
+            new JsonFile<>(SetupPlan.DIRECTORY.resolve("init-origin"), String.class);
 
     @Option(names = "--fleet", paramLabel = "NAME", description = "Name of the fleet (default: main)")
     private String fleet = "main";
@@ -64,6 +79,25 @@ public final class InitCommand implements Verb {
             description = "PostgreSQL programs for the local history database (default: the newest installed)")
     private @Nullable Path bindir;
 
+    @Option(
+            names = "--join",
+            paramLabel = "TOKEN",
+            description =
+                    "Add this host to a fleet's control hosts, with a token from `pgbaton control invite` or @FILE")
+    private @Nullable String join;
+
+    @Option(
+            names = "--restore",
+            paramLabel = "FILE",
+            description = "Replace all control hosts with this one, from a file of `pgbaton control backup`")
+    private @Nullable Path restore;
+
+    @Option(
+            names = "--revocations",
+            paramLabel = "FILE",
+            description = "With --restore: a node's current revoked.crl, which has the revocations since the backup")
+    private @Nullable Path revocations;
+
     @Option(names = "--dry-run", description = "Show the plan, without changing anything")
     private boolean dryRun;
 
@@ -74,6 +108,7 @@ public final class InitCommand implements Verb {
 
     @Override
     public ExitCode call(Session session) {
+        checkOptions();
         ControlSettings settings = settings(session);
         Map<String, String> kafkaLogin = kafkaLogin();
         LocalInstallation.requireRootAndSystemd();
@@ -81,41 +116,81 @@ public final class InitCommand implements Verb {
         return ExitCode.SUCCESS;
     }
 
-    private void setUp(Session session, ControlSettings settings, Map<String, String> kafkaLogin) {
+    private void checkOptions() {
+        boolean describesFleet = kafka != null || kafkaConfig != null || history != null || !fleet.equals("main");
+        if (Stream.of(describesFleet, join != null, restore != null)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw CommandFailed.badConfig(
+                    "--join and --restore cannot be combined with each other, or with --fleet, --kafka or --history");
+        }
+        if (revocations != null
+                && (restore == null || PemFile.revocations(revocations).isEmpty())) {
+            throw CommandFailed.badConfig("--revocations requires --restore and an existing revocation list");
+        }
+    }
+
+    private void setUp(Session session, ControlSettings given, Map<String, String> kafkaLogin) {
         LocalInstallation installation = LocalInstallation.of(session.environment());
         if (!Files.isDirectory(installation.home().resolve("lib/failover"))) {
             throw CommandFailed.badConfig("the services are not installed: install the package pgbaton-server");
         }
-        JsonFile<ControlSettings> stored =
-                new JsonFile<>(SetupPlan.DIRECTORY.resolve("init.json"), ControlSettings.class);
         SetupPlan plan = new SetupPlan(session, "init");
-        stored.read()
-                .ifPresentOrElse(
-                        earlier -> {
-                            if (plan.isDone(ControlSetup.LAST_STEP)
-                                    ? !earlier.equals(settings)
-                                    : !earlier.hasSameComponents(settings)) {
-                                throw CommandFailed.badConfig(
-                                        "this host was set up with the options in " + stored.path()
-                                                + ": repeat them, and make changes in the files in " + HostFiles.ETC);
-                            }
-                        },
-                        () -> checkHost(settings));
-
-        ControlSetup setup = new ControlSetup(session, installation, settings);
-        setup.addSteps(
-                plan,
-                kafkaLogin,
-                history == null
-                        ? Optional.of(new HistoryServer(InstalledPostgres.find(bindir, Optional.empty())))
-                        : Optional.empty());
+        String origin = join != null ? "with --join" : restore != null ? "with --restore" : NEW_FLEET;
+        Optional<ControlSettings> earlier = ControlSettings.STORED.read();
+        String firstOrigin = ORIGIN.read().orElse(NEW_FLEET);
+        boolean onlyLink = plan.isDone(ControlSetup.LAST_STEP) && origin.equals(NEW_FLEET);
+        if (earlier.isPresent() && !origin.equals(firstOrigin) && !onlyLink) {
+            throw CommandFailed.badConfig("this host's setup was started " + firstOrigin + ": repeat that command");
+        }
+        Function<ControlSettings, ControlSetup> checked = settings -> {
+            earlier.ifPresentOrElse(stored -> requireSame(stored, settings, plan), () -> checkHost(settings));
+            return new ControlSetup(session, installation, settings);
+        };
+        ControlSetup setup;
+        if (join != null) {
+            ControlJoin joining = new ControlJoin(JoinToken.parse(ByteOrderMark.without(join)), given.host());
+            ControlLayout layout = joining.layout(plan);
+            setup = checked.apply(layout.settings().on(given.host()));
+            joining.addSteps(plan, setup, layout, layout.history(bindir));
+        } else if (restore != null) {
+            ControlBackup backup = new ControlBackup(restore.toAbsolutePath());
+            ControlBackup.Manifest manifest = backup.manifest();
+            ControlBackup.requireOnlyHost(manifest, given.host());
+            setup = checked.apply(manifest.layout().settings().on(given.host()));
+            backup.addSteps(plan, setup, manifest, newHistory(setup.settings()), Optional.ofNullable(revocations));
+        } else {
+            setup = checked.apply(earlier.filter(_ -> !firstOrigin.equals(NEW_FLEET))
+                    .orElse(given)
+                    .on(given.host()));
+            setup.addSteps(plan, kafkaLogin, newHistory(setup.settings()));
+        }
         plan.print();
         if (dryRun) {
             session.result("dry run: nothing was changed");
-        } else {
-            SetupPlan.remember(stored, settings);
-            plan.run();
-            setup.printNextSteps();
+            return;
+        }
+        if (earlier.isEmpty()) {
+            SetupPlan.remember(ORIGIN, origin);
+            ControlJoin.NONCE.write(RolePasswords.random());
+        }
+        SetupPlan.remember(ControlSettings.STORED, setup.settings());
+        plan.run();
+        setup.enableTimer();
+        setup.printNextSteps();
+    }
+
+    private Optional<HistoryServer> newHistory(ControlSettings settings) {
+        return settings.history() == null
+                ? Optional.of(new HistoryServer(InstalledPostgres.find(bindir, Optional.empty())))
+                : Optional.empty();
+    }
+
+    private static void requireSame(ControlSettings stored, ControlSettings settings, SetupPlan plan) {
+        if (plan.isDone(ControlSetup.LAST_STEP) ? !stored.equals(settings) : !stored.hasSameComponents(settings)) {
+            throw CommandFailed.badConfig("this host was set up with the options in " + ControlSettings.STORED.path()
+                    + ": repeat them, and make changes in the files in " + HostFiles.ETC);
         }
     }
 
@@ -170,15 +245,19 @@ public final class InitCommand implements Verb {
                     throw CommandFailed.badConfig(
                             path + " belongs to an existing installation, which this command does not change");
                 });
-        LocalInstallation.requireResolvable(settings.host());
+
         for (Identity.Kind service : Identity.Kind.values()) {
-            LocalInstallation.requireFreePort(ControlSettings.port(service), "pgbaton-" + service.word());
+            LocalInstallation.requireFreePort(ControlHosts.port(service), "pgbaton-" + service.word());
         }
-        if (kafka == null) {
+        LocalInstallation.requireOwnName(settings.host(), ControlHosts.port(Identity.Kind.FAILOVER));
+        if (join != null && CertificateHosts.isLoopback(settings.host())) {
+            throw CommandFailed.badConfig("--host " + settings.host() + " cannot be reached from other hosts");
+        }
+        if (settings.kafka() == null) {
             LocalInstallation.requireFreePort(ControlSettings.KAFKA_PORT, "Kafka");
             LocalInstallation.requireFreePort(ControlSettings.CONTROLLER_PORT, "Kafka");
         }
-        if (history == null) {
+        if (settings.history() == null) {
             LocalInstallation.requireFreePort(ControlSettings.HISTORY_PORT, "the history database");
         }
     }
