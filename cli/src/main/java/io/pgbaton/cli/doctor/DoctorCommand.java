@@ -4,9 +4,11 @@ import io.pgbaton.cli.host.LocalInstallation;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// `pgbaton doctor`: checks this host and the fleet.
 @Command(
@@ -17,6 +19,11 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  pgbaton doctor", "  pgbaton doctor --cluster orders"})
 public final class DoctorCommand implements Verb {
+
+    @Option(
+            names = "--production",
+            description = "Also verify the production checklist, and exit with status 25 after a warning")
+    private boolean production;
 
     @Override
     public List<ExitCode> exitCodes() {
@@ -32,9 +39,14 @@ public final class DoctorCommand implements Verb {
 
     @Override
     public ExitCode call(Session session) {
-        List<Checkup> results = examine(session);
+        List<Checkup> results = new ArrayList<>(examine(session));
+        if (production) {
+            results.addAll(new ProductionChecks(session).run());
+        }
         results.forEach(result -> session.print(result.line()));
-        return results.stream().anyMatch(result -> result.grade() == Checkup.Grade.PROBLEM)
+        return results.stream()
+                        .anyMatch(result -> result.grade() == Checkup.Grade.PROBLEM
+                                || (production && result.grade() == Checkup.Grade.WARNING))
                 ? ExitCode.ISSUES_FOUND
                 : ExitCode.SUCCESS;
     }

@@ -1,6 +1,7 @@
 package io.pgbaton.cli.doctor;
 
 import io.pgbaton.cli.client.ServiceTls;
+import io.pgbaton.cli.control.ControlHealth;
 import io.pgbaton.cli.daemon.AgentHealthProbe;
 import io.pgbaton.cli.host.HostCommand;
 import io.pgbaton.cli.host.HostFiles;
@@ -10,10 +11,12 @@ import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Version;
+import io.pgbaton.cli.setup.HostIntegration;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.RenewalSchedule;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -25,10 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Checks the components that are configured on this host.
 record HostChecks(Session session, LocalInstallation installation) {
 
+    private static final long LOW_SPACE_BYTES = 5L << 30;
     private static final Pattern LISTENER = Pattern.compile("://([^,]+):(\\d{1,5})");
 
     List<Checkup> run() {
@@ -44,6 +49,7 @@ record HostChecks(Session session, LocalInstallation installation) {
         results.add(clock());
         try {
             session.agentConf().ifPresent(conf -> results.addAll(agent(conf)));
+            HostIntegration.ofThisHost().ifPresent(host -> results.addAll(joined(host)));
         } catch (CommandFailed e) {
             results.add(Checkup.problem("pgbaton-agent", e.line(), "Correct the file"));
         }
@@ -61,7 +67,48 @@ record HostChecks(Session session, LocalInstallation installation) {
             results.addAll(broker(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties"))));
         }
         if (Files.exists(HostFiles.ETC.resolve("history.env"))) {
-            results.add(unit("pgbaton-history"));
+            results.add(unit(
+                    Files.exists(HostFiles.ETC.resolve("history.conf")) ? "pgbaton-agent@history" : "pgbaton-history"));
+        }
+        if (ControlHealth.isControlHost()) {
+            results.addAll(control());
+        }
+        return results;
+    }
+
+    private static List<Checkup> control() {
+        List<Checkup> results = new ArrayList<>(List.of(unit("pgbaton-renew.timer")));
+        if (HostCommand.of("systemctl", "is-failed", "pgbaton-renew").attempt().succeeded()) {
+            results.add(Checkup.problem(
+                    "pgbaton-renew", "its last run failed", "Run pgbaton control sync to see the cause"));
+        }
+        Stream.of("/var/lib/pgbaton-kafka", "/var/lib/pgbaton-history")
+                .map(File::new)
+                .filter(volume -> volume.getUsableSpace() < Math.min(LOW_SPACE_BYTES, volume.getTotalSpace() / 10))
+                .forEach(volume -> results.add(
+                        Checkup.problem(volume.getPath(), "little disk space is left", "Enlarge the volume")));
+        return results;
+    }
+
+    private static List<Checkup> joined(HostIntegration host) {
+        List<Checkup> results = new ArrayList<>();
+        if (host.runsInOtherUnit()) {
+            results.add(new Checkup(
+                    Checkup.Grade.WARNING,
+                    "PostgreSQL",
+                    "runs in the operating system's unit, which a package upgrade stops",
+                    "Run pgbaton cluster restart"));
+        }
+        try {
+            if (host.roleCanReadKeys()) {
+                results.add(Checkup.problem(
+                        "role pgbaton",
+                        "lets the other nodes read this host's private keys",
+                        "Run pgbaton node repair on the primary"));
+            }
+        } catch (CommandFailed e) {
+            results.add(new Checkup(
+                    Checkup.Grade.SKIPPED, "role pgbaton", e.line(), "Let the user postgres log in locally"));
         }
         return results;
     }
@@ -82,7 +129,7 @@ record HostChecks(Session session, LocalInstallation installation) {
         return results;
     }
 
-    /// Kafka reads its certificate only at startup, so the file can be valid while the loaded one expires.
+    /// A broker of version 0.2.0 reads its certificate only at startup, so the loaded one can expire.
     private static Checkup loadedCertificate(CredentialsDirectory directory, InetSocketAddress broker) {
         return Checkup.of("pgbaton-kafka", "Run systemctl restart pgbaton-kafka", () -> {
             try {
