@@ -170,13 +170,57 @@
         </plugins>
       </build>
     </profile>
+    <!-- The packages contain the runtime of the JDK that runs the build, and os.arch is that of the JDK. -->
     <profile>
-      <id>packages</id>
+      <id>amd64</id>
+      <activation>
+        <os>
+          <arch>amd64</arch>
+        </os>
+      </activation>
       <properties>
-        <!-- The runtime is taken from the JDK that runs the build. On ARM, set arm64 and aarch64. -->
         <deb.architecture>amd64</deb.architecture>
         <rpm.architecture>x86_64</rpm.architecture>
       </properties>
+    </profile>
+    <profile>
+      <id>aarch64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <deb.architecture>arm64</deb.architecture>
+        <rpm.architecture>aarch64</rpm.architecture>
+      </properties>
+    </profile>
+    <profile>
+      <id>ppc64le</id>
+      <activation>
+        <os>
+          <arch>ppc64le</arch>
+        </os>
+      </activation>
+      <properties>
+        <deb.architecture>ppc64el</deb.architecture>
+        <rpm.architecture>ppc64le</rpm.architecture>
+      </properties>
+    </profile>
+    <profile>
+      <id>s390x</id>
+      <activation>
+        <os>
+          <arch>s390x</arch>
+        </os>
+      </activation>
+      <properties>
+        <deb.architecture>s390x</deb.architecture>
+        <rpm.architecture>s390x</rpm.architecture>
+      </properties>
+    </profile>
+    <profile>
+      <id>packages</id>
       <build>
         <plugins>
           <plugin>
@@ -374,6 +418,12 @@
                         <directories>false</directories>
                         <symbolicLinks>true</symbolicLinks>
                       </collect>
+                    </entry>
+                    <entry>
+                      <name>/etc/logrotate.d/pgbaton-history</name>
+                      <file>${project.build.directory}/packages/staged/pgbaton-server/etc/logrotate.d/pgbaton-history</file>
+                      <configuration>true</configuration>
+                      <noreplace>true</noreplace>
                     </entry>
                   </entries>
                 </configuration>
