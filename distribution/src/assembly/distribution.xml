@@ -42,6 +42,10 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <directory>src/ansible</directory>
+      <outputDirectory>share/ansible</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>src/grafana</directory>
       <outputDirectory>share/grafana</outputDirectory>
     </fileSet>

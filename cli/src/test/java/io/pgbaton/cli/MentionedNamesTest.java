@@ -61,6 +61,7 @@ class MentionedNamesTest {
         return Stream.of(
                         COMMAND.matcher(text).results().flatMap(this::unknownWords),
                         matches(PROPERTY, text)
+                                .filter(name -> !isPlaybook(name))
                                 .filter(name -> settings.stream().noneMatch(setting -> isCovered(name, setting))),
                         matches(COMPOUND, text).filter(this::extendsSettingName))
                 .flatMap(names -> names);
@@ -144,5 +145,10 @@ class MentionedNamesTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean isPlaybook(String name) {
+        return Files.exists(
+                ROOT.resolve("distribution/src/ansible/playbooks/" + name.replace("pgbaton.fleet.", "") + ".yml"));
     }
 }
