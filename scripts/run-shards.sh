@@ -53,7 +53,7 @@ run_maven() {
 
 # Builds every module, with the additional artifacts that the selected shards need.
 build() {
-    ! is_selected installation || set -- -Ppackages,tarball "$@"
+    ! { is_selected installation || is_selected control || is_selected automation; } || set -- -Ppackages,tarball "$@"
     ! is_selected monitor || set -- -Pkeycloak "$@"
     run_maven -T2 "$@" "${options[@]}"
 }
@@ -68,14 +68,14 @@ train() {
 }
 
 build_previous_release() (
-    [ ! -e "$previous_tree/built" ] || exit 0
+    [ ! -e "$previous_tree/packaged" ] || exit 0
     say "building release $previous_release for the upgrade scenarios ..."
     rm -rf "$previous_tree"
     # A clone, because the build puts its commit into the version.
     { git clone -q --shared --no-checkout . "$previous_tree" && git -C "$previous_tree" checkout -q "$previous_release"; } ||
         refuse "the upgrade scenarios need commit $previous_release: run git fetch --unshallow"
-    cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -pl distribution -am package &&
-        train distribution/target/pgbaton-*/bin/pgbaton-aot && : >built
+    cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -Ppackages -pl distribution -am package &&
+        train distribution/target/pgbaton-*/bin/pgbaton-aot && : >packaged
 )
 
 # Trains the caches once per build and outside every test's timeout, if the shard uses the distribution.
@@ -101,7 +101,7 @@ run_server_tests() {
     [ ${#options[@]} -gt 0 ] || printf '%s\n' "$classes" >"$results/$name/required"
     sed 's,\.,/,g; s,$,.java,' <<<"$classes" >"$results/$name/included"
     train_caches "$name" || return
-    if [ "$name" = chaos-upgrade ]; then
+    if [ "$name" = chaos-upgrade ] || [ "$name" = control ]; then
         build_previous_release || return
         set -- "-Dpgbaton.upgrade.from=$(echo "$previous_tree"/distribution/target/pgbaton-*/)" "$@"
     fi

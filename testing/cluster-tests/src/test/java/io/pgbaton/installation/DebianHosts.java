@@ -59,6 +59,31 @@ final class DebianHosts implements AutoCloseable {
         boot(host);
     }
 
+    /// Replaces a host that is powered off with a new one of the same name.
+    void recreate(String host) throws IOException {
+        TestDirectories.delete(directory.resolve(host));
+        create(host);
+    }
+
+    /// Returns root's home directory.
+    Path home(String host) {
+        return directory.resolve(host).resolve("root");
+    }
+
+    /// Runs a script that must fail, and returns its output.
+    String fails(String host, String script) {
+        ExternalCommand.Result result = attempt(host, script);
+        assertThat(result.status())
+                .as(() -> host + "$ " + script + "\n" + result.output())
+                .isNotZero();
+        return result.output();
+    }
+
+    /// Runs a script outside the hosts, in the repository.
+    static void locally(String script) {
+        ExternalCommand.run(TIMEOUT, List.of("bash", "-ec", "cd \"$0\"; " + script, REPOSITORY.toString()));
+    }
+
     void boot(String host) throws IOException {
         network.powerOn(network.host(host));
         booted.put(

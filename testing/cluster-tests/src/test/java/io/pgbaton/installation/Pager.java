@@ -20,14 +20,9 @@ final class Pager implements AutoCloseable {
 
     Pager(DebianHosts hosts) {
         this.hosts = hosts;
-        this.server = hosts.networkOf("control").namespace().call(Pager::listen);
-        server.createContext("/", exchange -> {
-            try (exchange) {
-                requests.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-                exchange.sendResponseHeaders(202, -1);
-            }
-        });
-        server.start();
+        this.server = hosts.networkOf("control")
+                .namespace()
+                .call(() -> listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), requests));
         hosts.run("control", "printf %032d 1 >/etc/pgbaton/pager.key");
         subscribe(
                 "{name: pager, to: {pagerduty: \"${file:pager.key}\", name: pager, allow-private: true, url: \"http://127.0.0.1:"
@@ -52,9 +47,17 @@ final class Pager implements AutoCloseable {
         hosts.run("control", "echo 'subscriptions: [" + subscription + "]' >/etc/pgbaton/subscriptions.yaml");
     }
 
-    private static HttpServer listen() {
+    static HttpServer listen(InetSocketAddress address, List<String> bodies) {
         try {
-            return HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            HttpServer server = HttpServer.create(address, 0);
+            server.createContext("/", exchange -> {
+                try (exchange) {
+                    bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+                    exchange.sendResponseHeaders(202, -1);
+                }
+            });
+            server.start();
+            return server;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,0 +1,189 @@
+package io.pgbaton.installation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Follows docs/installation/control-hosts.md and docs/operations/backup.md.
+record ControlPlane(DebianHosts hosts) {
+
+    private static final List<String> HOSTS = List.of("control", "control2", "control3");
+    private static final String INSTALL = "apt install ./pgbaton*.deb";
+    private static final int WEBHOOK_PORT = 9000;
+
+    private static String join(String host, String token) {
+        return "pgbaton init --host " + host + ".example.org --join " + token;
+    }
+
+    void installOnNewHosts() throws IOException {
+        for (String host : HOSTS.subList(1, 3)) {
+            hosts.create(host);
+            hosts.run(host, INSTALL);
+        }
+    }
+
+    void grow() {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        orders.awaitHealthy("control");
+        String before = orders.state();
+        String expiring = hosts.run("control", "pgbaton -q control invite --for 1s");
+        String token = hosts.run("control", "pgbaton -q control invite");
+
+        hosts.eventually("control2", join("control2", expiring) + " --dry-run 2>&1 | grep 'the token expired'");
+        assertThat(hosts.fails("control2", join("db1", token))).contains("does not lead to this host");
+        hosts.run("control2", "test ! -e /etc/pgbaton");
+        hosts.run(
+                "control2",
+                join("control2", token)
+                        + " >log & timeout 120 sh -c 'until grep -q \"done: start Kafka\" log; do sleep 0.1; done'; kill -9 $!");
+        hosts.run("control2", join("control2", token));
+        // The first host restarts its monitor and notifier, and all hosts share this machine's CPUs.
+        hosts.eventually("control", "systemctl start pgbaton-renew; curl -fsk https://localhost:8742/q/health/ready");
+        hosts.run("control3", join("control3", token));
+
+        hosts.eventually("control", "pgbaton control show");
+        assertThat(hosts.run("control3", join("control3", token))).contains("already set up");
+        assertThat(orders.state()).isEqualTo(before);
+    }
+
+    void loseEachHost() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer receiver = hosts.networkOf("db2")
+                .namespace()
+                .call(() -> Pager.listen(new InetSocketAddress(WEBHOOK_PORT), received));
+        try {
+            subscribe();
+            for (String lost : HOSTS) {
+                String survivor = HOSTS.get((HOSTS.indexOf(lost) + 1) % HOSTS.size());
+                String before = orders.state();
+                received.clear();
+                hosts.powerOff(lost);
+                hosts.eventually(survivor, "pgbaton cluster label orders lost=" + lost);
+                assertThat(orders.state()).isEqualTo(before);
+
+                orders.crashAndRecover(survivor);
+
+                await().atMost(Duration.ofMinutes(4))
+                        .untilAsserted(() -> assertThat(received)
+                                .anyMatch(body -> body.contains("failover_promote") && body.contains("\"orders\"")));
+                hosts.eventually("db1", "pgbaton security renew --now --folder /etc/pgbaton/credentials");
+                assertThat(hosts.attempt("db1", "pgbaton doctor").output()).contains("monitor service: ready");
+                hosts.eventually(
+                        survivor,
+                        "cd /etc/pgbaton/security/person-admin; curl -fsS --cacert fleet.crt -H \"Authorization: Bearer $(pgbaton -q token create tester --role viewer)\" https://"
+                                + survivor + ".example.org:8742/clusters/orders | grep orders");
+                assertThat(hosts.fails(survivor, "pgbaton control show")).contains(lost + ".example.org does not vote");
+                hosts.boot(lost);
+                hosts.eventually(survivor, "pgbaton control show");
+            }
+        } finally {
+            receiver.stop(0);
+        }
+    }
+
+    /// The file is edited on only one host, which is not the CA host.
+    private void subscribe() {
+        hosts.run("control2", """
+                pgbaton cluster policy set orders minimum_failover_interval=0s
+                echo whsec_$(head -c 32 /dev/urandom | base64) >/etc/pgbaton/hook.key
+                echo 'subscriptions: [{name: hook, to: {webhook: "http://10.0.0.12:%d/", secret: "${file:hook.key}", allow-private: true}}]' >/etc/pgbaton/subscriptions.yaml
+                """.formatted(WEBHOOK_PORT));
+        HOSTS.forEach(host -> hosts.eventually(host, "pgbaton notify subscriptions | grep hook"));
+    }
+
+    void replaceFirstHost() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        assertThat(hosts.fails("control2", "pgbaton control remove control.example.org"))
+                .contains("still running");
+        hosts.powerOff("control");
+        assertThat(hosts.fails("control2", "pgbaton token join")).contains("pgbaton control promote");
+
+        hosts.run("control2", "pgbaton control remove control.example.org");
+        // agent.conf names only the removed host.
+        hosts.run("db1", "sudo -iu postgres pgbaton-agent --check-config -f /etc/pgbaton/agent.conf");
+        hosts.recreate("control");
+        hosts.run("control", INSTALL + "; " + join("control", hosts.run("control2", "pgbaton -q control invite")));
+
+        hosts.eventually("control3", "pgbaton control show");
+        assertThat(orders.state()).isEqualTo(before);
+    }
+
+    void renewAndRotate() {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        String broker = hosts.run("control3", "systemctl show -P MainPID pgbaton-kafka");
+        hosts.run("control2", "pgbaton security renew --lifetime 5min; pgbaton security rotate authority prepare");
+        HOSTS.forEach(host -> hosts.eventually(
+                host, "test -e /etc/pgbaton/security/authority/fleet-next.key; pgbaton security renew --now"));
+        OrdersCluster.SERVERS.forEach(
+                host -> hosts.run(host, "pgbaton security renew --now --folder /etc/pgbaton/credentials"));
+        for (int renewal = 0; renewal < 3; renewal++) {
+            hosts.run("db1", "cp /etc/pgbaton/credentials/tls.crt last");
+            hosts.eventually("db1", "! cmp -s /etc/pgbaton/credentials/tls.crt last");
+        }
+        hosts.eventually("control2", "pgbaton security rotate authority use");
+
+        // A change signs each view again, which otherwise takes the two days that are skipped here.
+        hosts.eventually("control2", "pgbaton security rotate authority finish 2>&1 | grep 'signed again'");
+        hosts.run("control2", """
+                pgbaton cluster label orders ca=new
+                pgbaton cluster label pgbaton-history ca=new
+                touch -d '3 days ago' /etc/pgbaton/security/authority/fleet-former.key
+                """);
+        HOSTS.forEach(host -> hosts.run(host, "systemctl start pgbaton-renew"));
+        hosts.run("control2", "pgbaton security rotate authority finish");
+
+        HOSTS.forEach(host -> hosts.eventually(
+                host, "grep -c BEGIN /etc/pgbaton/security/kafka/fleet.crt | grep -x 1; pgbaton control show"));
+        hosts.run("control2", "pgbaton security renew --lifetime 365d");
+        OrdersCluster.SERVERS.forEach(
+                host -> hosts.run(
+                        host,
+                        "pgbaton security renew --now --folder /etc/pgbaton/credentials; sudo -iu postgres pgbaton-agent --check-config -f /etc/pgbaton/agent.conf"));
+        assertThat(hosts.run("control3", "systemctl show -P MainPID pgbaton-kafka"))
+                .isEqualTo(broker);
+        assertThat(orders.state()).isEqualTo(before);
+    }
+
+    void restoreOnNewHost() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        hosts.run("control2", "pgbaton control backup backup");
+        assertThat(hosts.fails("control2", "pgbaton doctor --production"))
+                .contains(
+                        "control hosts: one can be lost",
+                        "has made one",
+                        "a subscription exists",
+                        "orders has voters in fewer than three locations");
+        hosts.powerOff("control3");
+        hosts.recreate("control3");
+        Files.copy(
+                hosts.home("control2").resolve("backup"), hosts.home("control3").resolve("backup"));
+        Files.writeString(
+                hosts.home("control3").resolve("revoked.crl"),
+                hosts.run("db1", "cat /etc/pgbaton/credentials/revoked.crl"));
+        String restore = "pgbaton init --host control3.example.org --revocations revoked.crl --restore ";
+        assertThat(hosts.fails("control3", INSTALL + "; " + restore + "backup")).contains("is still running");
+        assertThat(hosts.fails("control3", "head -c -100 backup >cut; " + restore + "cut"))
+                .contains("is not a complete file");
+        hosts.powerOff("control");
+        hosts.powerOff("control2");
+
+        hosts.run("control3", restore + "backup");
+
+        orders.awaitHealthy("control3");
+        assertThat(orders.state()).isEqualTo(before);
+        assertThat(hosts.run("control3", "pgbaton cluster event orders --all; pgbaton audit verify"))
+                .contains("primary_register");
+        orders.crashAndRecover("control3");
+    }
+}
