@@ -174,6 +174,10 @@ public class RequestResource {
                     .ledger()
                     .status(new RequestId(id))
                     .filter(status -> callers.get().sees(status.cluster()))
+                    .map(status -> service.thread()
+                            .fleet()
+                            .map(fleet -> fleet.consistentWithView(status))
+                            .orElse(status))
                     .map(this::withProgress)
                     .map(status -> JsonResponses.json(Response.Status.OK, status))
                     .orElseGet(() -> JsonResponses.error(Response.Status.NOT_FOUND, "Unknown request \"" + id + "\""));

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
@@ -48,7 +49,7 @@ final class ClusterRun {
 
     private boolean steady;
 
-    private @Nullable DecisionResult awaited;
+    private volatile @Nullable DecisionResult awaited;
 
     private @Nullable MonotonicTime lastErrorLogged;
     private Decision.@Nullable ViewChanged lastView;
@@ -127,6 +128,14 @@ final class ClusterRun {
 
     boolean awaitsReadBack() {
         return awaited != null;
+    }
+
+    /// Whether the decision that is being written or read back answers this request. Thread-safe.
+    boolean isAnswering(RequestId request) {
+        DecisionResult pending = awaited;
+        return pending != null
+                && pending.events().stream()
+                        .anyMatch(event -> request.equals(event.subject().request()));
     }
 
     /// Returns when the most overdue member last reported, if all are on schedule and nothing needs to be written.

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.report.Marker;
+import io.pgbaton.contracts.request.RequestStatus;
 import io.pgbaton.failover.decide.FailoverPolicy;
 import io.pgbaton.failover.decide.state.ClusterState;
 import io.pgbaton.failover.decide.state.DecisionResult;
@@ -77,6 +78,15 @@ public final class DecisionLoop {
 
     public Optional<ClusterState> stateOf(ClusterId cluster) {
         return Optional.ofNullable(clusters.get(cluster)).map(ClusterRun::snapshot);
+    }
+
+    /// Reports a request as running until [#stateOf] shows its effect. The completing event is in another topic
+    /// than the view, and can be read first. Thread-safe.
+    public RequestStatus consistentWithView(RequestStatus status) {
+        ClusterRun cluster = clusters.get(status.cluster());
+        return cluster != null && cluster.isAnswering(status.id())
+                ? new RequestStatus(status.id(), status.cluster(), RequestStatus.State.RUNNING, status.steps())
+                : status;
     }
 
     public OperationIndex operations() {

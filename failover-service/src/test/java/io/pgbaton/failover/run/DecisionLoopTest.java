@@ -223,6 +223,27 @@ class DecisionLoopTest {
         assertThat(ledger.status(request.id()).orElseThrow().state()).isEqualTo(RequestStatus.State.RUNNING);
     }
 
+    @Test
+    void requestIsNotDoneBeforeItsViewIsRead() {
+        registerBoth();
+        run(Duration.ofSeconds(1), first, second);
+        Request request = new Request(
+                new RequestId("r1"),
+                ORDERS,
+                new Request.Asked("alice", Instant.EPOCH, false),
+                new Request.Pause("maintenance", null));
+        run.read(new Inbound.RequestIn(0, request), moment);
+        log.stalled = true;
+        turn(Duration.ofMillis(50));
+        log.events.forEach(event -> run.read(new Inbound.EventIn(event), moment));
+        RequestStatus answered = ledger.status(request.id()).orElseThrow();
+        assertThat(run.consistentWithView(answered).state()).isEqualTo(RequestStatus.State.RUNNING);
+
+        log.stalled = false;
+        turn(Duration.ofMillis(50));
+        assertThat(run.consistentWithView(answered).state()).isEqualTo(RequestStatus.State.DONE);
+    }
+
     /// Returns the standbys of clusters whose primaries never report.
     private List<ScriptedAgent> registerMany(int clusters) {
         List<ScriptedAgent> standbys = new ArrayList<>();
