@@ -16,6 +16,7 @@ import io.pgbaton.credentials.ControlHosts;
 import io.pgbaton.credentials.Identity;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -78,16 +79,22 @@ public final class ControlRemoveCommand implements Verb {
                     "unregister its copy of the history database",
                     () -> unregister(control, new NodeId(host.id())));
         }
-        plan.repeat("hosts", "revoke its certificates and remove " + host.name(), () -> {
-            revoke(control.settings().fleet(), host);
-            control.changeHosts(hosts -> hosts.retaining(other -> !other.equals(host.name())));
-            control.audit(EventKind.CREDENTIALS_REVOKED, "removed the control host " + host.name());
-        });
+        plan.repeat(
+                "certificates",
+                "revoke its certificates",
+                () -> revoke(control.settings().fleet(), host));
+        UnaryOperator<ControlHosts> removal = hosts -> hosts.retaining(other -> !other.equals(host.name()));
         control.broker()
                 .ifPresent(broker -> plan.repeat(
                         "replicas",
                         "move its Kafka replicas, if three hosts remain",
-                        () -> broker.change(kafka -> kafka.spread(control.id()))));
+                        () -> broker.change(kafka -> new KafkaMembership(kafka.admin(), removal.apply(kafka.hosts()))
+                                .spread(control.id()))));
+        // The command can be repeated only while the host is listed.
+        plan.repeat("hosts", "remove " + host.name() + " from the control hosts", () -> {
+            control.changeHosts(removal);
+            control.audit(EventKind.CREDENTIALS_REVOKED, "removed the control host " + host.name());
+        });
         return plan;
     }
 
