@@ -136,9 +136,12 @@ record LocalBroker(ControlSetup control) {
 
     private Admin connect() {
         // The administrator's credentials may have been moved to a workstation. Brokers are superusers too.
-        return Admin.create(ClientSettings.admin(
+        Map<String, Object> settings = ClientSettings.admin(
                 new KafkaEndpoint(control.settings().bus(), KafkaSecurity.of(new LiveCredentials(CREDENTIALS))),
-                "pgbaton-control"));
+                "pgbaton-control");
+        // A quorum change, or a broker that copies partitions, needs Kafka's longer default timeouts.
+        settings.keySet().removeIf(name -> name.contains(".timeout."));
+        return Admin.create(settings);
     }
 
     private void apply(Admin admin, Change change) {
