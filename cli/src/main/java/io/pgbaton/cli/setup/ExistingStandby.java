@@ -9,7 +9,7 @@ import io.pgbaton.credentials.JsonFile;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A running standby that joins without a clone. Its agent reconnects it under another name and without its slot.
+/// A running standby that joins without a clone. It reconnects under its node name and without its slot.
 record ExistingStandby(JoiningNode node, NodeAdmissionClient client) {
 
     private static final JsonFile<String> FORMER_SLOT =
@@ -36,12 +36,17 @@ record ExistingStandby(JoiningNode node, NodeAdmissionClient client) {
 
     /// An abandoned slot would retain WAL until the primary's disk is full.
     void dropFormerSlot() {
-        FORMER_SLOT
-                .read()
-                .filter(slot -> slot.matches("\\w+"))
-                .ifPresent(slot -> onPrimary(
-                        "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_type = 'physical' AND slot_name = '"
-                                + slot + "';"));
+        FORMER_SLOT.read().filter(slot -> slot.matches("\\w+")).ifPresent(this::dropSlot);
+    }
+
+    private void dropSlot(String slot) {
+        // The agent keeps a working connection, including its slot.
+        if (node.server().sql("SHOW primary_slot_name;").equals(slot)) {
+            node.server().sql("ALTER SYSTEM SET primary_slot_name = ''; SELECT pg_reload_conf();");
+        }
+        onPrimary(
+                "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_type = 'physical' AND slot_name = '"
+                        + slot + "';");
     }
 
     private String onPrimary(String sql) {
