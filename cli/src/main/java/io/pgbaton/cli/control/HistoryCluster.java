@@ -53,7 +53,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
             registration().asPrimary();
             registration().awaitReady();
         });
-        // Nobody can be asked to confirm a repeated failover, and a lost commit could repeat a notification.
+        // A repeated failover must not wait for an operator, and a lost commit could repeat a notification.
         plan.add(
                 "history-policy",
                 "make its replication synchronous",

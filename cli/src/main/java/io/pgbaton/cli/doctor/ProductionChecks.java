@@ -52,7 +52,7 @@ record ProductionChecks(Session session) {
                     NotifierClient.SubscriptionList list = session.notifier().listSubscriptions();
                     return Stream.concat(
                             list.complaints().stream(),
-                            unless(!list.subscriptions().isEmpty(), "nobody is notified"));
+                            unless(!list.subscriptions().isEmpty(), "there are no subscriptions"));
                 }));
     }
 

@@ -59,7 +59,7 @@ record AnsibleFleet(DebianHosts hosts) {
         orders.startWriter();
         orders.crashAndRecover("control");
         assertThat(hosts.attempt("control", "pgbaton doctor --production").output())
-                .contains("voters in three locations", "fewer than three control hosts", "nobody is notified");
+                .contains("voters in three locations", "fewer than three control hosts", "there are no subscriptions");
     }
 
     void upgrade() {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record CaCopy(
         ControlHosts hosts, List<Part> parts, @Nullable String refusal) {
 
-    /// All files of one hash bucket of a subdirectory, by name. They are bytes, because the codec alters line breaks
-    /// in strings.
+    /// All files of one hash bucket of a subdirectory, by name. The contents are bytes, because the JSON codec
+    /// replaces line breaks in strings.
     public record Part(String directory, int bucket, String version, Map<String, byte[]> files) {
         /// Returns a file as ISO 8859-1, which preserves any bytes.
         public String text(String name) {
