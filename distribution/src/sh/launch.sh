@@ -99,6 +99,14 @@ run_java() {
     choose_collector
     # shellcheck disable=SC2086 # a list of options
     set -- $collector -XX:-CreateCoredumpOnCrash "$@"
+    # With the default thresholds, the optimizing compiler takes half of the CPU time of a small fleet's services.
+    case $part:$collector in
+        cli:* | agent:*) ;;
+        *:-XX:+UseSerialGC)
+            set -- -XX:Tier4InvocationThreshold=150000 -XX:Tier4MinInvocationThreshold=18000 \
+                -XX:Tier4CompileThreshold=450000 -XX:Tier4BackEdgeThreshold=1200000 "$@"
+            ;;
+    esac
     # The default mechanism starts programs through a helper on disk, which refuses this JVM after a Java update.
     case $part in agent | notifier) set -- -Djdk.lang.Process.launchMechanism=FORK "$@" ;; esac
     if [ -n "${PGBATON_AOT_OUTPUT:-}" ]; then
