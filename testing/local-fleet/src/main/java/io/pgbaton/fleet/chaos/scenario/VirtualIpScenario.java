@@ -7,6 +7,7 @@ import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
+import io.pgbaton.fleet.process.ExternalCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,6 +39,19 @@ final class VirtualIpScenario {
         testbed.expect(
                 new Expectation(Expectation.Handovers.TWO, Expectation.Loss.UNRECEIVED, Duration.ZERO, Duration.ZERO));
         NodePlan first = awaitOwner(_ -> true);
+        // A network manager removes the address when it reconfigures the interface.
+        ExternalCommand.run(
+                Duration.ofMinutes(1),
+                List.of(
+                        "ip",
+                        "-n",
+                        testbed.netHost(first).namespace().name(),
+                        "address",
+                        "del",
+                        HostFleet.VIRTUAL_IP + "/24",
+                        "dev",
+                        "eth0"));
+        awaitOwner(first::equals);
         testbed.partitions().isolate(testbed.netHost(first));
         NodePlan second = awaitOwner(node -> !node.equals(first));
         testbed.partitions().heal();
