@@ -239,6 +239,7 @@
                     <argument>${project.build.directory}/pgbaton-${project.version}</argument>
                     <argument>${java.home}</argument>
                     <argument>${project.build.directory}/packages/staged</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -25,7 +25,9 @@ record ControlPlane(DebianHosts hosts) {
     void installOnNewHosts() throws IOException {
         for (String host : HOSTS.subList(1, 3)) {
             hosts.create(host);
-            hosts.run(host, INSTALL);
+            assertThat(hosts.run(host, INSTALL))
+                    .as("the packaged caches are valid")
+                    .doesNotContain("pgbaton-aot");
         }
     }
 

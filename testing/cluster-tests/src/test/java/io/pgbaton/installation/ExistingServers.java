@@ -41,13 +41,14 @@ record ExistingServers(DebianHosts hosts) {
                 rm -r $data
                 sudo -iu postgres pg_basebackup -h db3 -c fast -R -C -S former -D $data
                 systemctl restart postgresql
-                apt install --no-install-recommends dnf
+                apt install --no-install-recommends dnf rpm
                 """);
-        // Debian's RPM database lacks /bin/sh, so dnf only verifies the metadata and locates the package.
-        hosts.run(
-                "db4",
-                "curl -fsSo pgbaton.rpm $(" + DNF
-                        + "-q repoquery --location pgbaton | tail -n 1); rpm -i --force-debian --nodeps pgbaton.rpm");
+        hosts.run("db4", download("pgbaton") + "rpm -i --force-debian --nodeps pgbaton.rpm");
+    }
+
+    /// Debian's RPM database lacks /bin/sh, so dnf only verifies the metadata and locates the package.
+    private static String download(String name) {
+        return "curl -fsSo " + name + ".rpm $(" + DNF + "-q repoquery --location " + name + " | tail -n 1); ";
     }
 
     void join() {
@@ -77,9 +78,16 @@ record ExistingServers(DebianHosts hosts) {
         hosts.eventually("control", "pgbaton cluster show billing");
         String before = hosts.run("db4", STARTED);
         assertThat(hosts.run("db4", "rpm --reinstall --force-debian --nodeps pgbaton.rpm"))
-                .contains("runs the new version");
+                .contains("runs the new version")
+                .doesNotContain("pgbaton-aot");
         assertThat(hosts.fails("db4", "rpm -e --force-debian pgbaton")).contains("pgbaton-agent is running");
         assertThat(hosts.run("db4", STARTED)).isEqualTo(before);
+        hosts.run("db4", download("pgbaton-server") + """
+                rpm -i --force-debian --nodeps pgbaton-server.rpm
+                id pgbaton-failover
+                pgbaton-failover --check-config
+                rpm -e --force-debian pgbaton-server
+                """);
         hosts.run("db4", "systemctl stop pgbaton-agent; rpm -e --force-debian pgbaton; test ! -e /opt/pgbaton/bin");
     }
 }
