@@ -38,6 +38,10 @@ public final class EmbeddedBroker {
         try {
             Properties settings = Utils.loadProps(arguments[0]);
             settings.putIfAbsent(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, WatchedStores.class.getName());
+            // Moving leaders back to a returned broker would interrupt the heartbeats a second time.
+            settings.putIfAbsent("auto.leader.rebalance.enable", "false");
+            // A broker looks for the new controller only after a request to the lost one has timed out.
+            settings.putIfAbsent("controller.socket.timeout.ms", "10000");
             EmbeddedBroker broker = new EmbeddedBroker(
                     settings, Objects.requireNonNull(settings.getProperty("cluster.id"), "cluster.id is not set"));
             broker.start();
