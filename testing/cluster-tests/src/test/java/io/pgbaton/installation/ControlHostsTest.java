@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Takes a fleet of the previous release through the life of its control hosts, while a client keeps writing.
 @Tag("control")
 class ControlHostsTest {
 
     @Test
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
     void upgradedFleetGrowsAndSurvivesTheLossOfItsControlHosts() throws IOException {
         String missing = HostRequirements.missing().orElse("");
         assumeTrue(missing.isEmpty(), missing);

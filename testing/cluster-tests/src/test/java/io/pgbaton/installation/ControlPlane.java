@@ -22,6 +22,13 @@ record ControlPlane(DebianHosts hosts) {
         return "pgbaton init --host " + host + ".example.org --join " + token;
     }
 
+    /// Polls slowly, because all hosts share this machine's CPUs with a broker that is catching up.
+    private void awaitRedundancy(String host) {
+        await().atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofSeconds(15))
+                .untilAsserted(() -> hosts.run(host, "pgbaton control show"));
+    }
+
     void installOnNewHosts() throws IOException {
         for (String host : HOSTS.subList(1, 3)) {
             hosts.create(host);
@@ -50,7 +57,7 @@ record ControlPlane(DebianHosts hosts) {
         hosts.eventually("control", "systemctl start pgbaton-renew; curl -fsk https://localhost:8742/q/health/ready");
         hosts.run("control3", join("control3", token));
 
-        hosts.eventually("control", "pgbaton control show");
+        awaitRedundancy("control");
         assertThat(hosts.run("control3", join("control3", token))).contains("already set up");
         assertThat(orders.state()).isEqualTo(before);
     }
@@ -84,7 +91,7 @@ record ControlPlane(DebianHosts hosts) {
                                 + survivor + ".example.org:8742/clusters/orders | grep orders");
                 assertThat(hosts.fails(survivor, "pgbaton control show")).contains(lost + ".example.org does not vote");
                 hosts.boot(lost);
-                hosts.eventually(survivor, "pgbaton control show");
+                awaitRedundancy(survivor);
             }
         } finally {
             receiver.stop(0);
@@ -115,7 +122,7 @@ record ControlPlane(DebianHosts hosts) {
         hosts.recreate("control");
         hosts.run("control", INSTALL + "; " + join("control", hosts.run("control2", "pgbaton -q control invite")));
 
-        hosts.eventually("control3", "pgbaton control show");
+        awaitRedundancy("control3");
         assertThat(orders.state()).isEqualTo(before);
     }
 
