@@ -48,6 +48,10 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
                 all.put(name, toConfigValue(value));
             }
         });
+        // A channel's own setting may name a control host that is down or was replaced.
+        all.computeIfPresent(
+                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                (_, servers) -> new KafkaEndpoint(servers.toString(), kafka.security()).bootstrapServers());
         return all;
     }
 
