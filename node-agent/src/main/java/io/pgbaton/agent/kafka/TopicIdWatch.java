@@ -27,15 +27,20 @@ final class TopicIdWatch implements Runnable {
 
     private final KafkaEndpoint kafka;
     private final String client;
+    private final AgentProducer producer;
+    private final BrokerListWatch brokers;
     private final ReportSender reports;
     private final DecisionReader reader;
     private @Nullable Uuid known;
     private long checkedAtFailures;
     private long checkedAtRestarts;
 
-    TopicIdWatch(KafkaEndpoint kafka, String client, ReportSender reports, DecisionReader reader) {
+    TopicIdWatch(
+            KafkaEndpoint kafka, String client, AgentProducer producer, ReportSender reports, DecisionReader reader) {
         this.kafka = kafka;
         this.client = client;
+        this.producer = producer;
+        this.brokers = new BrokerListWatch(kafka.bootstrapServers());
         this.reports = reports;
         this.reader = reader;
     }
@@ -45,6 +50,11 @@ final class TopicIdWatch implements Runnable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Thread.sleep(CHECK_EVERY_MILLIS);
+                String servers = kafka.bootstrapServers();
+                if (brokers.shouldReconnect(servers, reports.ackAgeMillis())) {
+                    LOG.info("The control hosts have changed; reconnecting to Kafka at {}", servers);
+                    producer.discard();
+                }
                 long failures = reports.failedCount();
                 long restarts = reader.restarts();
                 if (restarts != checkedAtRestarts) {
