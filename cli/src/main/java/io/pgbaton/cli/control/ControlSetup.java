@@ -290,7 +290,7 @@ record ControlSetup(Session session, LocalInstallation installation, ControlSett
                   %s
                 Within two hours, run this as root on each database host, starting with the primary:
                   pgbaton join %s --cluster NAME
-                Nobody is notified until you add receivers to %s/subscriptions.yaml.
+                Notifications go only to the receivers that you list in %s/subscriptions.yaml.
                 """.formatted(
                 SECURITY.authority().certificates(),
                 asAdministrator().monitor().loginLink(Optional.empty()),
