@@ -98,8 +98,7 @@ public class TokenResource {
 
     private Response exchange(Caller who, Function<IssuedToken, Response> toResponse) {
         Optional<String> certificate = who.certificate();
-        Duration remaining = Duration.between(Instant.now(), who.until());
-        if (certificate.isEmpty() || !remaining.isPositive()) {
+        if (certificate.isEmpty() || !who.until().isAfter(Instant.now())) {
             return Problem.of(403, "This route requires a user's client certificate and no other credentials")
                     .response();
         }
@@ -107,10 +106,7 @@ public class TokenResource {
             return authority
                     .tokens()
                     .map(issuer -> toResponse.apply(issuer.exchange(
-                            certificate.get(),
-                            who.name(),
-                            who.grants().getFirst(),
-                            remaining.compareTo(MAX_TOKEN_LIFETIME) < 0 ? remaining : MAX_TOKEN_LIFETIME)))
+                            certificate.get(), who.name(), who.grants().getFirst(), MAX_TOKEN_LIFETIME, who.until())))
                     .orElseGet(() -> Problem.of(
                                     404,
                                     "This failover service does not issue tokens: pgbaton.security.authority is not set")

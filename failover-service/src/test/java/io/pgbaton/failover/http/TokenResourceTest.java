@@ -65,7 +65,7 @@ class TokenResourceTest {
         Response response = resource.token(alice("certificate 4f2a"));
         assertThat(response.getStatus()).as(body(response)).isEqualTo(200);
         Instant until = Instant.parse(body(response).replaceFirst("(?s).*\"until\":\"([^\"]+)\".*", "$1"));
-        assertThat(until).isBetween(soon.minusSeconds(60), soon);
+        assertThat(until).isEqualTo(soon);
     }
 
     /// Otherwise a token could be renewed indefinitely.

@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -58,16 +59,17 @@ public final class TokenIssuer {
     public record Holder(String serial, String person, String role, String clusters, Instant until) {}
 
     public IssuedToken issue(String person, Grant grant, Duration validity) {
-        return issue(IssuedCertificates.hex(CertificateAuthority.serial()), person, grant, validity);
+        return issue(IssuedCertificates.hex(CertificateAuthority.serial()), person, grant, validity, Instant.MAX);
     }
 
     /// Issues a token to a user who authenticated with the certificate whose serial number is `certificate`. The
     /// token has the same serial number, so revoking the certificate also revokes the token.
-    public IssuedToken exchange(String certificate, String person, Grant grant, Duration validity) {
-        return issue(certificate, person, grant, validity);
+    /// It expires no later than `notAfter`.
+    public IssuedToken exchange(String certificate, String person, Grant grant, Duration validity, Instant notAfter) {
+        return issue(certificate, person, grant, validity, notAfter);
     }
 
-    private IssuedToken issue(String serial, String person, Grant grant, Duration validity) {
+    private IssuedToken issue(String serial, String person, Grant grant, Duration validity, Instant notAfter) {
         if (!Identity.NAME.matcher(person).matches()) {
             throw new CredentialsException(
                     "invalid user name \"" + person + "\": use only A-Z, a-z, 0-9, ., _, @ and -");
@@ -77,7 +79,7 @@ public final class TokenIssuer {
                     "the validity of a token must be between 1 second and " + MAX_VALIDITY.toDays() + " days");
         }
         Instant now = authority.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        Instant until = now.plus(validity);
+        Instant until = Collections.min(List.of(now.plus(validity), notAfter));
         JwtClaims claims = new JwtClaims();
         claims.setIssuer(authority.fleet());
         claims.setSubject(person);

@@ -11,6 +11,7 @@ import io.pgbaton.credentials.TrustedAuthorities;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.jwt.JwtClaims;
@@ -57,9 +58,10 @@ class TokenIssuerTest {
     void exchangedTokenHasCertificateSerialNumber() throws Exception {
         TokenIssuer issuer = new TokenIssuer(new TestCa(temporary).authority());
         Grant grant = new Grant(AccessRole.VIEWER, "orders");
-        assertThat(issuer.exchange("4f2a", "alice", grant, Duration.ofHours(1)).serial())
+        assertThat(issuer.exchange("4f2a", "alice", grant, Duration.ofHours(1), Instant.MAX)
+                        .serial())
                 .isEqualTo("4f2a");
-        issuer.exchange("4f2a", "alice", grant, Duration.ofHours(2));
+        issuer.exchange("4f2a", "alice", grant, Duration.ofHours(2), Instant.MAX);
         assertThat(issuer.holders()).as("after repeated exchanges").hasSize(1);
     }
 

@@ -189,7 +189,8 @@ class TokenVerifierTest {
                         alices.getSerialNumber().toString(16),
                         "alice",
                         new Grant(AccessRole.VIEWER, "orders-*"),
-                        Duration.ofHours(1))
+                        Duration.ofHours(1),
+                        Instant.MAX)
                 .text();
         assertThat(read(token)).isInstanceOf(LoginResult.Accepted.class);
         authority.revoke(List.of(alices.getSerialNumber()));
