@@ -2,9 +2,13 @@ package io.pgbaton.agent.postgres;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// Splits an option string into words as a shell would, at whitespace outside quotes.
 public final class ShellWords {
+
+    /// Inside double quotes, a backslash escapes only these characters.
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([\"\\\\$`])");
 
     private ShellWords() {}
 
@@ -31,17 +35,21 @@ public final class ShellWords {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /// Splits `options` and removes the quotes. An unmatched quote is an ordinary character.
+    /// Splits `options` and removes quotes and escapes. An unmatched quote is an ordinary character.
     public static List<String> split(String options) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean inWord = false;
         for (int i = 0; i < options.length(); i++) {
             char c = options.charAt(i);
-            int end = c == '\'' || c == '"' ? options.indexOf(c, i + 1) : -1;
+            int end = closingQuote(options, i);
             if (end >= 0) {
-                word.append(options, i + 1, end);
+                String quoted = options.substring(i + 1, end);
+                word.append(c == '"' ? ESCAPE.matcher(quoted).replaceAll("$1") : quoted);
                 i = end;
+                inWord = true;
+            } else if (c == '\\' && i + 1 < options.length()) {
+                word.append(options.charAt(++i));
                 inWord = true;
             } else if (!Character.isWhitespace(c)) {
                 word.append(c);
@@ -56,5 +64,17 @@ public final class ShellWords {
             words.add(word.toString());
         }
         return words;
+    }
+
+    /// Returns -1 unless a quoted string starts at `start`.
+    private static int closingQuote(String text, int start) {
+        if (text.charAt(start) != '"') {
+            return text.charAt(start) == '\'' ? text.indexOf('\'', start + 1) : -1;
+        }
+        int end = start + 1;
+        while (end < text.length() && text.charAt(end) != '"') {
+            end += text.charAt(end) == '\\' ? 2 : 1;
+        }
+        return end < text.length() ? end : -1;
     }
 }
