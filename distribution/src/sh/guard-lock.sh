@@ -41,6 +41,18 @@ open_watchdog() {
     exec 8>"$watchdog"
 }
 
+# A detached server needs no fencing, and another manager may need the device.
+feed_watchdog() {
+    if [ -e "$state/detached" ]; then
+        printf V >&8
+        exec 8>/dev/null
+        disarmed=yes
+    elif [ -z "${disarmed:-}" ] || command exec 8>"$watchdog"; then
+        disarmed=''
+        printf . >&8
+    fi
+}
+
 # Before the first term, a server that runs may be another's to manage. Asked before anything is done to it.
 refuse_rival() {
     [ ! -e "$state/standing" ] || return 0

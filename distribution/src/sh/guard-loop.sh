@@ -28,7 +28,7 @@ keep_guard() {
 }
 
 look() {
-    [ -z "$watchdog" ] || printf . >&8
+    [ -z "$watchdog" ] || feed_watchdog
     look_at_server
     enforce_lease
     keep_standby_signal

@@ -286,4 +286,13 @@ class GuardTest {
         assertThat(guard.watchdogWrites()).endsWith("V");
         assertThat(guard.state().resolve("guard.pid")).doesNotExist();
     }
+
+    @Test
+    void disarmsWatchdogWhileDetached() throws IOException {
+        guard.start("dash");
+        Path marker = Files.createFile(guard.state().resolve("detached"));
+        await().atMost(TIMEOUT).until(() -> guard.watchdogWrites().endsWith("V"));
+        Files.delete(marker);
+        await().atMost(TIMEOUT).until(() -> guard.watchdogWrites().endsWith("."));
+    }
 }
