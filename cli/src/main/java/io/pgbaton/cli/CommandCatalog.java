@@ -6,6 +6,7 @@ import io.pgbaton.cli.cluster.ClusterAcceptLossCommand;
 import io.pgbaton.cli.cluster.ClusterAcknowledgeCommand;
 import io.pgbaton.cli.cluster.ClusterAttachCommand;
 import io.pgbaton.cli.cluster.ClusterCleanupCommand;
+import io.pgbaton.cli.cluster.ClusterConnectInfoCommand;
 import io.pgbaton.cli.cluster.ClusterDetachCommand;
 import io.pgbaton.cli.cluster.ClusterEventCommand;
 import io.pgbaton.cli.cluster.ClusterExplainCommand;
@@ -43,6 +44,7 @@ import io.pgbaton.cli.node.NodeReinitCommand;
 import io.pgbaton.cli.node.NodeRejoinCommand;
 import io.pgbaton.cli.node.NodeServiceCommand;
 import io.pgbaton.cli.node.NodeStatusCommand;
+import io.pgbaton.cli.node.NodeTagCommand;
 import io.pgbaton.cli.notify.NotifyCheckCommand;
 import io.pgbaton.cli.notify.NotifyIncidentsCommand;
 import io.pgbaton.cli.notify.NotifyLogCommand;
@@ -116,6 +118,7 @@ final class CommandCatalog {
                 "Inspect and manage clusters",
                 new Entry("show", ClusterShowCommand::new),
                 new Entry("topology", ClusterTopologyCommand::new),
+                new Entry("connect-info", ClusterConnectInfoCommand::new),
                 new Entry("watch", ClusterWatchCommand::new),
                 new Entry("event", ClusterEventCommand::new, "events"),
                 new Entry("cleanup", ClusterCleanupCommand::new),
@@ -174,6 +177,7 @@ final class CommandCatalog {
                 new Entry("check", NodeCheckCommand::new),
                 new Entry("rejoin", NodeRejoinCommand::new),
                 new Entry("reinit", NodeReinitCommand::new),
+                new Entry("tag", NodeTagCommand::new),
                 new Entry("repair", NodeRepairCommand::new),
                 new Entry("emergency-promote", NodeEmergencyPromoteCommand::new),
                 new Entry("service", NodeServiceCommand::new),

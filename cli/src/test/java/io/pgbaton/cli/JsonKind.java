@@ -1,6 +1,7 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cli.client.NotifierClient;
+import io.pgbaton.cli.cluster.ConnectInfo;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
@@ -25,6 +26,7 @@ enum JsonKind {
             listOf(typeNamed("security.AuditShowCommand$ParsedEntry")),
             "Audit log entries, newest first",
             "audit show"),
+    CONNECT_INFO(one(ConnectInfo.class), "Connection strings and routing configurations", "cluster connect-info"),
     AUDIT_VERIFY(
             one(typeNamed("security.AuditVerifyCommand$Verified")),
             "Result of verifying the audit log",
@@ -121,6 +123,7 @@ enum JsonKind {
             "daemon pause",
             "daemon unpause",
             "cluster label",
+            "node tag",
             "cluster acknowledge",
             "cluster accept-loss",
             "cluster remove",

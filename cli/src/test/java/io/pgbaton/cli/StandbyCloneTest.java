@@ -77,7 +77,8 @@ class StandbyCloneTest {
 
     @Test
     void rejectsInvalidCloneTool() {
-        assertThat(clone("--from", "tape").err()).contains("--from tape: expected pg_basebackup, pgbackrest or barman");
+        assertThat(clone("--from", "tape").err())
+                .contains("--from tape: expected pg_basebackup, pgbackrest, barman or command");
         Run both = clone("--without-barman", "--from", "pgbackrest");
         assertThat(both.code()).isEqualTo(ExitCode.BAD_CONFIG);
         assertThat(both.err()).contains("--without-barman and --from pgbackrest cannot be used together");

@@ -49,6 +49,8 @@ export const EVENT_TITLES = {
   failover_acknowledged: "Failover acknowledged",
   view_restored: "Cluster view restored",
   cluster_labelled: "Labels changed",
+  node_tagged: "Tags changed",
+  logical_subscriber_ahead: "Logical subscriber is ahead of the primary",
   operation_changed: "Operation status changed",
   operation_applied: "Operation completed",
   operation_failed: "Operation failed",

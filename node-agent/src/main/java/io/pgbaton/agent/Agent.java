@@ -5,6 +5,7 @@ import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.control.MoveLoop;
 import io.pgbaton.agent.control.ShutdownHandover;
+import io.pgbaton.agent.control.StandbyCluster;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
@@ -16,12 +17,14 @@ import io.pgbaton.agent.hooks.RoleHooks;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.http.RoutingState;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseStore;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ParameterSync;
+import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
@@ -41,6 +44,7 @@ import io.pgbaton.agent.report.ObservationLoop;
 import io.pgbaton.agent.report.ReportedState;
 import io.pgbaton.agent.report.ServerEvents;
 import io.pgbaton.agent.report.StoredFactsUpdater;
+import io.pgbaton.agent.slots.ConsumerSlots;
 import io.pgbaton.agent.slots.LogicalSlotCopies;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.AbsenceFile;
@@ -93,6 +97,8 @@ final class Agent implements AutoCloseable {
     private final ClusterContext cluster;
     private final Fencing fencing;
     private final RoleHooks hooks;
+    private final StandbyCluster standbyCluster;
+    private final PatroniHandover patroni;
     private final ReplicationSlots slots;
     private final ParameterSync parameters;
     private final TaskSteps tasks;
@@ -142,6 +148,8 @@ final class Agent implements AutoCloseable {
         this.server = probes.server();
         this.observer = server.observer();
         this.slots = new ReplicationSlots(server, decisions);
+        this.standbyCluster = new StandbyCluster(server, decisions, durable, this::describe);
+        this.patroni = new PatroniHandover(server, this::knownView, this::describe);
         this.parameters = new ParameterSync(server, decisions, slots, this::publishAndDescribe);
         this.tasks = new TaskSteps(server, decisions, slots, peers, this::describe);
         this.fitness = new FitnessWatch(server, decisions, slots, peers, tasks, this::describe);
@@ -170,6 +178,8 @@ final class Agent implements AutoCloseable {
                 primaryWatch,
                 leases,
                 state,
+                standbyCluster,
+                patroni,
                 this::condition);
         this.heartbeats = new HeartbeatPublisher(
                 config,
@@ -226,7 +236,9 @@ final class Agent implements AutoCloseable {
             ServerEvents.publishFatalError(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
             onFatalError.accept(problem);
         };
-        threads.startWorker("moves", new MoveLoop(server, cluster, fencing, wakeUp, fatalErrorHandler).after(restart));
+        threads.startWorker(
+                "moves",
+                new MoveLoop(server, cluster, fencing, standbyCluster, wakeUp, fatalErrorHandler).after(restart));
         if (renews) {
             Duration timeout = config.timing().lease().dividedBy(6);
             Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
@@ -245,6 +257,9 @@ final class Agent implements AutoCloseable {
         hooks.start();
         threads.startObserver("logical slots", new LogicalSlotCopies(server, decisions));
         pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));
+        threads.startObserver("consumer slots", new ConsumerSlots(server, cluster, slots));
+        threads.startObserver("patroni", patroni);
+        http.healthListener().ifPresent(listener -> threads.startObserver("health", listener));
         http.start();
         state.recordPorts(config.local().http().port(), config.local().peers().port());
         tls.ifPresent(fleetTls -> threads.startObserver("credentials", fleetTls::watch));
@@ -276,8 +291,9 @@ final class Agent implements AutoCloseable {
 
     private AgentNodeStatus nodeStatus() {
         ClusterView view = decisions.log().view();
+        NodeDescribed described = heartbeats.described();
         return new AgentNodeStatus(
-                heartbeats.described(),
+                described,
                 heartbeats.last(),
                 AgentLeaseStatus.of(leases),
                 view.version() == 0 ? null : view,
@@ -285,7 +301,15 @@ final class Agent implements AutoCloseable {
                 slots.retained(),
                 slots.idle(),
                 slots.unused(),
-                slots.archiveReady());
+                slots.archiveReady(),
+                RoutingState.of(described, knownView(), patroni.isSynchronous()));
+    }
+
+    /// A drained standby must stay drained while its restarted agent reads the decision log.
+    private ClusterView knownView() {
+        boolean caughtUp = decisions.isCaughtUp();
+        ClusterView view = decisions.log().view();
+        return caughtUp && view.version() > 0 ? view : leases.facts().view().orElse(view);
     }
 
     /// Stops the agent and leaves the server running, even if it is a primary (rule V2).

@@ -1,8 +1,10 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.control.StandbyCluster;
 import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.parameters.ParameterSync;
+import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.pooler.PgBouncerControl;
@@ -32,6 +34,8 @@ record HeartbeatDetails(
         PrimaryWatch primaryWatch,
         LeaseState leases,
         StateDirectory state,
+        StandbyCluster standbyCluster,
+        PatroniHandover patroni,
         Supplier<NodeDescribed.@Nullable Condition> currentCondition)
         implements HeartbeatPublisher.Details {
 
@@ -87,6 +91,8 @@ record HeartbeatDetails(
                         .flatMap(view -> view.members().stream())
                         .map(ClusterView.Member::node)
                         .toList(),
-                leases.margins().closeCalls(leases.now()));
+                leases.margins().closeCalls(leases.now()),
+                standbyCluster.role(),
+                patroni.otherManager());
     }
 }

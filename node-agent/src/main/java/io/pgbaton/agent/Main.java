@@ -4,8 +4,11 @@ import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.config.Logs;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.migration.RepmgrdCheck;
 import io.pgbaton.agent.migration.SurveyCommand;
+import io.pgbaton.agent.patroni.PatroniProcess;
+import io.pgbaton.agent.state.NodeStateFile;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.warmup.StartupWarmUp;
@@ -33,7 +36,7 @@ public final class Main {
     private static final String USAGE = """
             pgbaton-agent -f FILE    Run the agent for one PostgreSQL server until it is stopped
                 --check-config       Validate FILE and the agent's access to Kafka, then exit
-                --check-start        Check that repmgrd is not running before the first start, then exit
+                --check-start        Check for repmgrd and Patroni before the first start, then exit
                 --take-over          Prepare, then wait for the running agent to stop (used by the guard)
                 --survey             Read FILE as a repmgr.conf, print the facts for `pgbaton adopt` as JSON, then exit
                 --version            Print the version
@@ -73,7 +76,7 @@ public final class Main {
 
     private static int runWith(Path file, List<String> arguments) {
         if (arguments.contains("--survey")) {
-            return SurveyCommand.run(file);
+            return SurveyCommand.run(file, arguments);
         }
         StartupWarmUp.start();
         AgentConfig.Loaded loaded = AgentFile.load(file);
@@ -90,6 +93,9 @@ public final class Main {
         }
         Logs.configure(loaded.config().local().logging());
         RepmgrdCheck.requireNotRunning(loaded.config());
+        if (new NodeStateFile(loaded.config().local().stateDirectory()).read().equals(NodeState.NEW)) {
+            PatroniProcess.requirePausedOrStopped(loaded.config().server().dataDirectory());
+        }
         if (arguments.contains("--check-start")) {
             return 0;
         }

@@ -12,20 +12,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `pgbaton adopt`: migrates a node, and finally its cluster, from repmgr to pgbaton.
+/// `pgbaton adopt`: migrates a node, and finally its cluster, from repmgr or Patroni to pgbaton.
 @Command(
         name = "adopt",
         description = {
-            "Migrates a running repmgr cluster to pgbaton without restarting PostgreSQL.",
+            "Migrates a running repmgr or Patroni cluster to pgbaton without restarting PostgreSQL.",
             "Run it on each node's host. It checks the node and its cluster, reports problems to fix, and writes "
-                    + "agent.conf. Running processes, including repmgrd, are not affected. Use --undo to revert this step.",
-            "Then stop repmgrd, start the agents, and use --finish to register the primary. The standbys join "
-                    + "automatically. Run it as root or as the owner of the data directory. -f specifies the node's repmgr.conf."
+                    + "agent.conf. Running processes are not affected. Use --undo to revert this step.",
+            "Then follow the printed steps, and use --finish to register the primary. The standbys join "
+                    + "automatically. Run it as root or as the owner of the data directory. -f specifies the node's repmgr.conf or patroni.yml."
         },
         footer = {
             "",
             "Examples:",
             "  pgbaton adopt -f /etc/repmgr.conf --dry-run",
+            "  pgbaton adopt -f /etc/patroni/config.yml --dry-run",
             "  pgbaton adopt -f /etc/repmgr.conf --cluster orders --bus kafka-1:9093,kafka-2:9093 --join TOKEN",
             "  pgbaton adopt -f /etc/repmgr.conf --undo",
             "  pgbaton adopt -f /etc/repmgr.conf --finish --failover-url https://services:8741"
@@ -47,7 +48,7 @@ public final class AdoptCommand implements Verb {
     @Option(
             names = "--http-listen",
             paramLabel = "HOST:PORT",
-            description = "Listen address of the agent (default: the host in conninfo, port 8008)")
+            description = "Listen address of the agent (default: the host in conninfo, port 8008; for Patroni, 8108)")
     private @Nullable String httpListen;
 
     @Option(
@@ -82,12 +83,12 @@ public final class AdoptCommand implements Verb {
     @Option(
             names = "--undo",
             description =
-                    "Remove agent.conf and leave the node to repmgr. Only possible before --finish, with the agent stopped")
+                    "Remove agent.conf and leave the node to repmgr or Patroni. Only possible before --finish, with the agent stopped")
     private boolean undo;
 
     @Option(
             names = "--finish",
-            description = "Register the primary. Run once, after stopping repmgrd and starting the agents")
+            description = "Register the primary. Run once, after stopping repmgrd or Patroni and starting the agents")
     private boolean finish;
 
     @Mixin
@@ -103,7 +104,7 @@ public final class AdoptCommand implements Verb {
         if (undo && finish) {
             throw CommandFailed.badConfig("--undo and --finish cannot be used together");
         }
-        AdoptedNode adopted = AdoptedNode.of(session, output);
+        AdoptedNode adopted = AdoptedNode.of(session, output, undo || finish);
         if (undo) {
             return new UndoAdoption(session, adopted, options, force).call();
         }

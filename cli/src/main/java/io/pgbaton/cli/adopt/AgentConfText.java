@@ -5,6 +5,7 @@ import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Renders the agent.conf that `adopt` writes for a node.
 record AgentConfText(Deployment deployment, Survey survey) {
@@ -12,7 +13,13 @@ record AgentConfText(Deployment deployment, Survey survey) {
     static final String MARK = "# Made by pgbaton adopt";
 
     /// The settings that repmgr.conf has no equivalent for.
-    record Deployment(Path repmgrConf, String cluster, Kafka kafka, String httpListen, AgentSecurity security) {
+    record Deployment(
+            Path source,
+            String cluster,
+            Kafka kafka,
+            String httpListen,
+            AgentSecurity security,
+            Optional<Path> passfile) {
 
         /// Whether the agent is reachable only from this host.
         boolean isLoopback() {
@@ -36,7 +43,7 @@ record AgentConfText(Deployment deployment, Survey survey) {
         StringBuilder text = new StringBuilder();
         text.append(MARK)
                 .append(" from ")
-                .append(deployment.repmgrConf())
+                .append(deployment.source())
                 .append("; see conf/agent.conf for all settings\n\n");
         setting(text, "cluster", deployment.cluster(), "");
         setting(text, "bus", deployment.kafka().bus(), "");
@@ -44,6 +51,7 @@ record AgentConfText(Deployment deployment, Survey survey) {
             setting(text, "include", deployment.kafka().conf(), "");
         }
         setting(text, "http_listen", deployment.httpListen(), "");
+        deployment.passfile().ifPresent(file -> setting(text, "passfile", file.toString(), ""));
         AgentSecurity security = deployment.security();
         security.credentials()
                 .ifPresent(folder -> setting(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Runs `pgbaton-agent` from the same installation, because only the agent can query PostgreSQL.
 record AgentProgram(Path program) {
@@ -33,10 +34,13 @@ record AgentProgram(Path program) {
         return new AgentProgram(program);
     }
 
-    /// Inspects the node of `repmgrConf`. Root runs the agent as the owner of `dataDirectory`, so that it uses that
+    /// Inspects the node of `file`. Root runs the agent as the owner of `dataDirectory`, so that it uses that
     /// user's password file.
-    Survey survey(Path repmgrConf, String dataDirectory) {
-        byte[] json = run(dataDirectory, "--survey", "-f", repmgrConf.toString());
+    Survey survey(Path file, String dataDirectory, String... mode) {
+        byte[] json = run(
+                dataDirectory,
+                Stream.concat(Stream.of("--survey", "-f", file.toString()), Stream.of(mode))
+                        .toArray(String[]::new));
         return switch (JsonCodec.read(json, Survey.class)) {
             case JsonCodec.Known<Survey>(Survey survey) -> survey;
             case JsonCodec.Unknown<Survey> _, JsonCodec.Malformed<Survey> _, JsonCodec.Misplaced<Survey> _ ->
@@ -44,6 +48,15 @@ record AgentProgram(Path program) {
                         ExitCode.INTERNAL,
                         program + " returned an unreadable report: check that it has the same version as this pgbaton");
         };
+    }
+
+    /// Returns the data directory in Patroni's configuration, followed by the lines of a password file.
+    List<String> patroniLogin(Path file, String dataDirectory) {
+        return new String(
+                        run(dataDirectory, "--survey", "-f", file.toString(), "--patroni-login"),
+                        StandardCharsets.UTF_8)
+                .lines()
+                .toList();
     }
 
     /// Fails with the agent's error message if the agent would reject this file.

@@ -25,12 +25,24 @@ record FinishAdoption(Session session, AdoptedNode adopted, RequestOptions optio
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     ExitCode call() {
-        ClusterId cluster = adopted.cluster(session);
+        if (adopted.patroni() && !adopted.isPrepared()) {
+            throw notReady(
+                    adopted.agent().file()
+                            + " was not made from Patroni's configuration: run adopt without --finish first, or specify --output");
+        }
+        ClusterId cluster = adopted.cluster(session, Optional.empty());
         Survey survey = adopted.survey();
         requireReady(survey);
         Survey.Registered primary = survey.primary().orElseThrow(() -> notReady("repmgr has no running primary"));
         FailoverClient failover = session.failover();
-        register(cluster, primary, failover);
+        register(
+                cluster,
+                primary,
+                survey.patroni() == null
+                        ? new Request.RegisterPrimary(primary.id())
+                        : new Request.AdoptPrimary(
+                                primary.id(), survey.patroni().policy()),
+                failover);
         if (options.isDryRun()) {
             printResult(new Finished(cluster, primary.id(), List.of(), true));
             return ExitCode.SUCCESS;
@@ -56,7 +68,10 @@ record FinishAdoption(Session session, AdoptedNode adopted, RequestOptions optio
             SurveyText text = new SurveyText(session);
             text.line(finished.cluster() + " is managed by pgbaton: "
                     + finished.members().size() + " members");
-            text.steps(NextSteps.afterFinishing(finished.cluster().toString()));
+            text.steps(
+                    adopted.patroni()
+                            ? NextSteps.afterPatroni(finished.cluster().toString())
+                            : NextSteps.afterFinishing(finished.cluster().toString()));
         }
     }
 
@@ -75,22 +90,19 @@ record FinishAdoption(Session session, AdoptedNode adopted, RequestOptions optio
         }
     }
 
-    private void register(ClusterId cluster, Survey.Registered primary, FailoverClient failover) {
+    private void register(ClusterId cluster, Survey.Registered primary, Request.Wish wish, FailoverClient failover) {
         Optional<NodeId> currentPrimary = failover.view(cluster).primary();
         if (currentPrimary.filter(primary.id()::equals).isPresent()) {
             session.progress("node " + primary.id() + " is primary of " + cluster + " already");
             return;
         }
         if (currentPrimary.isPresent()) {
-            throw notReady(
-                    "pgbaton has node " + currentPrimary.get() + " as primary of " + cluster + ", but repmgr has node "
-                            + primary.id() + ": check whether " + cluster + " is the name of another cluster");
+            throw notReady("pgbaton has node " + currentPrimary.get() + " as primary of " + cluster + ", but "
+                    + (adopted.patroni() ? "Patroni" : "repmgr") + " has node " + primary.id() + ": check whether "
+                    + cluster + " is the name of another cluster");
         }
         OperatorRequest request = new OperatorRequest(
-                "registration of node " + primary.id() + " as primary of " + cluster,
-                cluster,
-                new Request.RegisterPrimary(primary.id()),
-                DEFAULT_TIMEOUT);
+                "registration of node " + primary.id() + " as primary of " + cluster, cluster, wish, DEFAULT_TIMEOUT);
         RequestRunner.nested(session, failover, options)
                 .run(
                         request,

@@ -41,8 +41,8 @@ final class NextSteps {
         steps.add("Start the agents, the one on "
                 + survey.primary().map(Survey.Registered::name).orElse("the primary")
                 + " first: systemctl enable --now pgbaton-agent");
-        steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.repmgrConf() + " --cluster "
-                + place.cluster() + " --failover-url URL");
+        steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.source() + " --cluster " + place.cluster()
+                + " --failover-url URL");
         return steps;
     }
 
@@ -67,5 +67,24 @@ final class NextSteps {
                 "Prevent repmgrd from starting again: run systemctl disable repmgrd, or remove the package",
                 "At the next planned restart, remove repmgr from shared_preload_libraries, then run DROP"
                         + " EXTENSION repmgr in its database");
+    }
+
+    static List<String> fromPatroni(AdoptedNode node) {
+        return List.of(
+                "Run pgbaton adopt on every other node, if you have not done so",
+                "Reconfigure any program that reads Patroni's keys in the DCS, such as vip-manager or confd",
+                "Run once: patronictl -c " + node.source()
+                        + " pause --wait; there is no automatic failover until the last step",
+                "On every node: systemctl enable --now pgbaton-agent",
+                "On every node, once its agent logs that it is waiting for health_listen: systemctl disable --now patroni",
+                "Run once, on any node: pgbaton adopt --finish --output "
+                        + node.agent().file() + " --failover-url URL --credentials DIR --token-file FILE");
+    }
+
+    static List<String> afterPatroni(String cluster) {
+        return List.of(
+                afterFinishing(cluster).getFirst(),
+                "Review the settings with pgbaton cluster policy show " + cluster,
+                "Prevent Patroni from starting again: run systemctl mask patroni on every node");
     }
 }

@@ -9,12 +9,14 @@ import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.credentials.PrivateFile;
 import io.pgbaton.credentials.renewal.JoinToken;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the node and, if nothing blocks the migration, writes its agent.conf. Running processes are not affected.
@@ -66,8 +68,12 @@ final class PrepareAdoption {
                     List.of("Fix the problems marked \"must\" (" + blockers + "), then run this command again"));
             return ExitCode.ISSUES_FOUND;
         }
-        AgentConfText conf =
-                new AgentConfText(place(survey, adopted.cluster(session).toString()), survey);
+        AgentConfText conf = new AgentConfText(
+                place(
+                        survey,
+                        adopted.cluster(session, Optional.ofNullable(survey.patroni()))
+                                .toString()),
+                survey);
         requireCredentials(conf.deployment(), survey);
         boolean isNew = write(conf.text(), join);
         if (!options.isJson()) {
@@ -75,7 +81,7 @@ final class PrepareAdoption {
             text.conf(conf);
             text.dropped(survey);
         }
-        List<String> next = NextSteps.afterWriting(survey, conf);
+        List<String> next = adopted.patroni() ? NextSteps.fromPatroni(adopted) : NextSteps.afterWriting(survey, conf);
         printResult(survey, true, next);
         return ExitCode.SUCCESS;
     }
@@ -85,7 +91,9 @@ final class PrepareAdoption {
             printResult(survey, false, List.of());
         } else {
             text.line(adopted.agent().file() + " would contain:");
-            String cluster = session.namedCluster().map(Object::toString).orElse(existingSetting("cluster", "NAME"));
+            String cluster = adopted.knownCluster(session, Optional.ofNullable(survey.patroni()))
+                    .map(Object::toString)
+                    .orElse("NAME");
             text.conf(new AgentConfText(place(survey, cluster), survey));
             text.dropped(survey);
             text.line("dry run: nothing was changed");
@@ -112,6 +120,7 @@ final class PrepareAdoption {
         }
         String listen = Optional.ofNullable(arguments.httpListen())
                 .or(() -> adopted.agent().get("http_listen"))
+                .or(() -> Optional.ofNullable(survey.patroni()).map(Survey.Patroni::httpListen))
                 .orElse(survey.self().map(Survey.Registered::host).orElse("127.0.0.1") + PORT);
         String busConf = Optional.ofNullable(arguments.busConf())
                 .map(file -> file.toAbsolutePath().toString())
@@ -119,7 +128,13 @@ final class PrepareAdoption {
         AgentConfText.Kafka kafka = new AgentConfText.Kafka(bus, busConf);
         AgentSecurity security =
                 AgentSecurity.of(adopted.agent(), arguments.join() != null, arguments.insecure(), secret());
-        return new AgentConfText.Deployment(adopted.repmgr().file(), cluster, kafka, listen, security);
+        return new AgentConfText.Deployment(
+                adopted.source(),
+                cluster,
+                kafka,
+                listen,
+                security,
+                Optional.of(adopted.passfile()).filter(_ -> adopted.patroni()));
     }
 
     /// An agent that other hosts can reach refuses to start without credentials.
@@ -163,10 +178,27 @@ final class PrepareAdoption {
                 token,
                 new EnrolledNode(
                         AgentConf.parse(existing.file(), content.lines().toList()))));
+        String data = adopted.dataDirectory();
         if (isNew) {
-            new AgentConfFile(existing.file()).write(content, adopted.dataDirectory(), adopted.program()::check);
+            new AgentConfFile(existing.file()).write(content, data, adopted.program()::check);
+        }
+        if (adopted.patroni()) {
+            writePassfile(data);
         }
         return isNew;
+    }
+
+    private void writePassfile(String data) {
+        String lines = adopted.program().patroniLogin(adopted.source(), data).stream()
+                .skip(1)
+                .collect(Collectors.joining("\n", "", "\n"));
+        try {
+            PrivateFile.write(adopted.passfile(), lines);
+            PrivateFile.copyOwner(Path.of(data), adopted.passfile());
+        } catch (IOException e) {
+            throw CommandFailed.badConfig(
+                    "cannot write " + adopted.passfile() + " (" + e + "): run this command again as root");
+        }
     }
 
     /// Runs before agent.conf is written, because validating that file requires the credentials.

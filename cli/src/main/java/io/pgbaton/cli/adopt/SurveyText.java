@@ -6,10 +6,12 @@ import io.pgbaton.cli.session.Session;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.adopt.Survey;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Prints the migration check results in human-readable form.
@@ -28,7 +30,8 @@ final class SurveyText {
     void findings(Survey survey) {
         survey.self()
                 .ifPresent(self -> out.println("node " + self.id() + " (" + self.name() + "), a "
-                        + self.type().name().toLowerCase(Locale.ROOT) + " in a repmgr cluster of "
+                        + self.type().name().toLowerCase(Locale.ROOT) + " in a "
+                        + (survey.patroni() == null ? "repmgr" : "Patroni") + " cluster of "
                         + survey.nodes().size() + " nodes"));
         survey.findings().stream()
                 .filter(finding -> !terse || finding.level() != Finding.Level.FINE)
@@ -52,7 +55,24 @@ final class SurveyText {
         };
     }
 
+    private void patroni(Survey.Patroni patroni) {
+        out.println("Cluster policy, which --finish sets:");
+        patroni.policy().forEach((name, value) -> out.println("  " + name + "=" + value));
+        out.println("Patroni's settings:");
+        patroni.settings().stream()
+                .filter(setting -> !terse || setting.verdict() == Survey.Verdict.UNSUPPORTED)
+                .sorted(Comparator.comparing(Survey.Judged::verdict))
+                .forEach(setting -> out.println(terminal.line(
+                        setting.verdict() == Survey.Verdict.UNSUPPORTED ? Color.WARNING : Color.NONE,
+                        "  %-11s  %s: %s"
+                                .formatted(
+                                        setting.verdict().name().toLowerCase(Locale.ROOT),
+                                        setting.name(),
+                                        setting.note()))));
+    }
+
     void dropped(Survey survey) {
+        Optional.ofNullable(survey.patroni()).ifPresent(this::patroni);
         if (terse || survey.settings().dropped().isEmpty()) {
             return;
         }

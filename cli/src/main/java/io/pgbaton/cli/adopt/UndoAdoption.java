@@ -39,9 +39,15 @@ record UndoAdoption(Session session, AdoptedNode adopted, RequestOptions options
         keepWritable();
         new AgentConfFile(agent.file()).remove();
         credentials.ifPresent(UndoAdoption::remove);
+        if (adopted.patroni() && Files.exists(adopted.passfile())) {
+            new AgentConfFile(adopted.passfile()).remove();
+        }
         report(
-                paths + (credentials.isPresent() ? " were" : " was")
-                        + " removed. repmgr manages this node: restart repmgrd wherever you stopped it",
+                paths
+                        + (credentials.isPresent() ? " were" : " was")
+                        + (adopted.patroni()
+                                ? " removed. Start Patroni wherever you stopped it, then run patronictl resume"
+                                : " removed. repmgr manages this node: restart repmgrd wherever you stopped it"),
                 true);
         return ExitCode.SUCCESS;
     }

@@ -18,7 +18,7 @@ public final class ConninfoParser {
 
     /// Parses `keyword = value` pairs as libpq does: a quoted value may contain spaces, and a backslash escapes the
     /// next character.
-    private static Map<String, String> ofPairs(String conninfo) {
+    public static Map<String, String> ofPairs(String conninfo) {
         Map<String, String> parameters = new HashMap<>();
         int position = 0;
         for (int equals = conninfo.indexOf('='); equals >= 0; equals = conninfo.indexOf('=', position)) {

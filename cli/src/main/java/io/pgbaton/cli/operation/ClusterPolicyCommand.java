@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "policy",
         description = {
             "Shows or changes the failover policy of one cluster or a selection, without a restart. reset returns the named settings, or all of them, to their defaults.",
-            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys and synchronous_zone_aware (off or on)."
+            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys, synchronous_zone_aware (off or on), synchronous_selection (quorum or priority), drain_time, permanent_slots and copy_member_slots (off or on). Only a reset that names permanent_slots removes them."
         },
         footer = {
             "",
@@ -81,6 +81,7 @@ public final class ClusterPolicyCommand extends OperationVerb {
                                 Map.of(),
                                 arguments.isEmpty()
                                         ? Stream.of(PolicySetting.values())
+                                                .filter(setting -> setting != PolicySetting.PERMANENT_SLOTS)
                                                 .map(PolicySetting::word)
                                                 .toList()
                                         : arguments));

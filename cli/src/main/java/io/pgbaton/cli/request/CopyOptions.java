@@ -20,7 +20,7 @@ public final class CopyOptions {
             names = "--from",
             paramLabel = "TOOL",
             description =
-                    "Tool to clone with: pg_basebackup, pgbackrest or barman (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
+                    "Tool to clone with: pg_basebackup, pgbackrest, barman or command (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
     private @Nullable String from;
 
     @Option(names = "--without-barman", description = "Same as --from pg_basebackup")
@@ -49,8 +49,8 @@ public final class CopyOptions {
         return Stream.of(CloneOptions.Tool.values())
                 .filter(tool -> tool.program().equals(from))
                 .findFirst()
-                .orElseThrow(() ->
-                        CommandFailed.badConfig("--from " + from + ": expected pg_basebackup, pgbackrest or barman"));
+                .orElseThrow(() -> CommandFailed.badConfig(
+                        "--from " + from + ": expected pg_basebackup, pgbackrest, barman or command"));
     }
 
     private CloneOptions.@Nullable ExternalFiles externalFilesDestination() {

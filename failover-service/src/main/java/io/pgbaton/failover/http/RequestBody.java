@@ -52,6 +52,8 @@ record RequestBody(
         NodeId node = switch (wish) {
             case Request.RegisterPrimary(NodeId named) -> named;
             case Request.ReregisterPrimary again -> again.node();
+            case Request.TagNode tag -> tag.node();
+            case Request.AdoptPrimary adopt -> adopt.node();
             case Request.CloneStandby clone -> clone.node();
             case Request.RejoinNode(NodeId named) -> named;
             case Request.RepeatView(NodeId named) -> named;

@@ -111,6 +111,8 @@ public final class RequestLedger {
                     Request.Resume _,
                     Request.Acknowledge _,
                     Request.LabelCluster _,
+                    Request.TagNode _,
+                    Request.AdoptPrimary _,
                     Request.StartOperation _,
                     Request.ControlOperation _,
                     Request.AcceptLoss _,

@@ -86,6 +86,8 @@ public final class ScriptedAgent {
     public boolean detached;
     public boolean restoreRequested;
     public boolean earlierRelease;
+    public @Nullable String otherManager;
+    public AgentReport.@Nullable StandbyClusterRole standbyCluster;
     private @Nullable RequestId held;
     /// The contents of its [ParameterReport].
     public int starts;
@@ -194,7 +196,9 @@ public final class ScriptedAgent {
                                         view.members().stream()
                                                 .map(ClusterView.Member::node)
                                                 .toList(),
-                                        0),
+                                        0,
+                                        standbyCluster,
+                                        otherManager),
                         fitness()));
     }
 

@@ -42,6 +42,7 @@ public enum EventKind {
             "",
             "a primary resumed or was promoted without the failover service, which has adopted its term"),
     CLUSTER_LABELLED(Severity.NOTICE, "", "an operator set or removed cluster labels"),
+    NODE_TAGGED(Severity.NOTICE, "", "an operator set or removed tags of a node"),
     CLUSTER_DETACHED(Severity.WARNING, "", "pgbaton stopped managing the cluster, whose servers keep running"),
     CLUSTER_ATTACHED(Severity.NOTICE, "", "pgbaton manages a detached cluster again"),
     CLUSTER_REMOVED(Severity.NOTICE, "", "an operator removed the cluster from the fleet"),
@@ -63,6 +64,8 @@ public enum EventKind {
     SETTING_OVERRULED(Severity.WARNING, "", "the agent overrode a conflicting setting in the PostgreSQL configuration"),
     ARCHIVE_GAP(Severity.ERROR, "", "WAL that a former primary had not archived may be missing from the archive"),
     UNLOGGED_TABLES_RESET(Severity.NOTICE, "", "starting a cleanly stopped primary emptied its unlogged tables"),
+    LOGICAL_SUBSCRIBER_AHEAD(
+            Severity.ERROR, "", "a logical replication client has changes that a failover lost, and skips new ones"),
     ROLE_HOOK_FAILED(Severity.ERROR, "", "a node's role_change_command failed or timed out"),
     STANDBY_FAILURE(Severity.ERROR, "standby_failure", "a standby is down"),
     STANDBY_RECOVERY(Severity.NOTICE, "standby_recovery", "a standby recovered"),

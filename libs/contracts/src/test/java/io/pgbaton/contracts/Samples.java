@@ -339,6 +339,8 @@ final class Samples {
                         new Request.AttachCluster(null),
                         new Request.StartOperation(OPERATION, List.of(ORDERS)),
                         new Request.ControlOperation(OPERATION, OperationControl.Signal.PAUSE),
+                        new Request.TagNode(new NodeId(2), Map.of("nosync", "true"), List.of("rack")),
+                        new Request.AdoptPrimary(new NodeId(1), Map.of("lease", "30s")),
                         new Request.LabelCluster(Map.of("team", "payments"), List.of("tier")))
                 .map(wish -> new Request(REQUEST, ORDERS, new Request.Asked("alice", AT, true), wish));
     }

@@ -53,7 +53,7 @@ public final class StatusReport {
                 position(now, node));
         return new NodeStatus(
                 node,
-                profile(now, node),
+                profile(now, node).withTags(now.view().policy().standingOrders().tagsOf(node)),
                 now.role(node),
                 StatusText.of(now, node),
                 reported,

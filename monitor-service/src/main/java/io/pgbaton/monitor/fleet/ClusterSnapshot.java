@@ -74,6 +74,13 @@ public final class ClusterSnapshot {
                 .anyMatch(heartbeat -> heartbeat.standing().term().isAbove(Term.NONE));
     }
 
+    /// Whether the cluster follows an external source, and therefore has no primary.
+    public boolean isStandbyCluster() {
+        return view().primary().isEmpty()
+                && nodes().stream()
+                        .anyMatch(node -> node(node).standbyClusterRole().isPresent());
+    }
+
     /// Returns the registered nodes and the unregistered nodes that send heartbeats, sorted by ID.
     public List<NodeId> nodes() {
         List<NodeId> known = nodes;

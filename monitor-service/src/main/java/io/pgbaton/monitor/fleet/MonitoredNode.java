@@ -91,6 +91,10 @@ public record MonitoredNode(
     }
 
     /// Returns the server's vitals, which are reported while the server responds.
+    public Optional<AgentReport.StandbyClusterRole> standbyClusterRole() {
+        return Optional.ofNullable(description).map(NodeDescribed::agent).map(AgentReport::standbyCluster);
+    }
+
     public Optional<ServerVitals> vitals() {
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::vitals);
     }

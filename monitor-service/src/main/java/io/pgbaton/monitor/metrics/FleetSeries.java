@@ -10,6 +10,7 @@ import io.pgbaton.monitor.fleet.MonitoredNode;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CounterMetricFamily;
 import io.prometheus.client.GaugeMetricFamily;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,8 +163,10 @@ final class FleetSeries {
     private void addCompatibleSeries(ClusterSnapshot cluster, MonitoredNode node, long ageMillis) {
         node.heartbeat()
                 .ifPresent(last -> cluster.profile(node.node()).ifPresent(profile -> {
-                    MeasuredNode measured = new MeasuredNode(
-                            profile, last, cluster.view(), cluster.asOf().minusMillis(ageMillis));
+                    // The monitor knows the state of a node only as of its last heartbeat.
+                    Instant heard = cluster.asOf().minusMillis(ageMillis);
+                    MeasuredNode measured =
+                            new MeasuredNode(profile, last, cluster.view(), heard, node.description(), heard);
                     List<String> labelValues = List.of(last.cluster().name(), profile.name());
                     boolean isPresent = ageMillis < NODE_GONE_MILLIS;
                     compatibleFamilies.forEach((metric, family) -> {

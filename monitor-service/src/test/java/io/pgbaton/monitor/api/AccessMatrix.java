@@ -42,6 +42,7 @@ record AccessMatrix(URI baseUri) {
             "GET /api/v1/clusters/nowhere LHHHHHH",
             "GET /api/v1/events?cluster=billing LHHHAAA",
             "GET /api/v1/findings?cluster=billing LHHHAAA",
+            "GET /api/v1/discovery LAAAAAA",
             "GET /api/v1/history?cluster=billing LHHHAAA",
             "GET /api/v1/stream?cluster=billing LHHH---",
             "GET /api/v1/audit LRRRRRA",

@@ -155,7 +155,7 @@ record BackupRestore(
 
     /// Moves the entries one by one while the copy is sealed. `PG_VERSION` goes last, because it marks a data
     /// directory.
-    private static void moveUp(Path restoreDirectory, Path copy) throws IOException {
+    static void moveUp(Path restoreDirectory, Path copy) throws IOException {
         for (Path entry : DirectoryTrees.entries(restoreDirectory)) {
             if (!entry.endsWith("PG_VERSION")) {
                 DirectoryTrees.move(entry, copy.resolve(entry.getFileName()));

@@ -40,7 +40,8 @@ public sealed interface BackupTool permits PgBackRest, Barman {
         return switch (backups.tool()) {
             case PGBACKREST -> new PgBackRest(backups.name(), backups.file());
             case BARMAN -> new Barman(backups.name(), backups.file());
-            case PG_BASEBACKUP -> throw new IllegalArgumentException("pg_basebackup has no backup repository");
+            case PG_BASEBACKUP, COMMAND ->
+                throw new IllegalArgumentException(backups.tool().program() + " has no backup repository");
         };
     }
 }

@@ -163,7 +163,20 @@ public final class Cloner {
         CloneOptions.Tool configured =
                 cloning.backups().map(AgentConfig.Backups::tool).orElse(CloneOptions.Tool.PG_BASEBACKUP);
         CloneOptions.Tool requested =
-                Objects.requireNonNullElse(request.options().tool(), configured);
+                Objects.requireNonNullElse(request.options().tool(), cloning.tool());
+        if (requested == CloneOptions.Tool.COMMAND) {
+            AgentConfig.CloneCommand command =
+                    cloning.command().orElseThrow(() -> new IOException("agent.conf has no clone_command"));
+            if (!layout.tablespaces().isEmpty()) {
+                throw new IOException(
+                        "clone_command could overwrite the tablespaces before the copy is complete: clone with --from pg_basebackup");
+            }
+            return new CommandCopy(
+                    command,
+                    request,
+                    new UpstreamQuery(sessions).identify(request.source().streaming()),
+                    programs);
+        }
         if (requested == CloneOptions.Tool.PG_BASEBACKUP) {
             BaseBackupCommand backup =
                     new BaseBackupCommand(request, ShellWords.split(cloning.baseBackupOptions()), layout);

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.agent.postgres.ProcessFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,9 @@ final class OrphanedPrograms {
     /// Kills every copy program that writes into `copy`, and waits for it to exit.
     static void kill(Path copy) throws IOException {
         List<ProcessHandle> found = ProcessHandle.allProcesses()
-                .filter(process -> copiesInto(process.info(), copy))
+                .filter(process -> copiesInto(process.info(), copy)
+                        || ProcessFiles.read(process.pid(), "environ")
+                                .contains(CommandCopy.DIRECTORY + "=" + copy + "/"))
                 .toList();
         found.forEach(ProcessHandle::destroyForcibly);
         CompletableFuture<Void> all = CompletableFuture.allOf(

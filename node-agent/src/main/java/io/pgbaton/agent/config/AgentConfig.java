@@ -56,7 +56,8 @@ public record AgentConfig(
                 local.insecure(),
                 local.logging(),
                 false,
-                local.dialects());
+                local.dialects(),
+                Optional.empty());
         return new AgentConfig(node, server, network, isolated, timing, automation);
     }
 
@@ -71,7 +72,8 @@ public record AgentConfig(
             Election election,
             Optional<NodeId> upstream,
             boolean witness,
-            Map<String, String> labels) {
+            Map<String, String> labels,
+            Map<String, String> tags) {
 
         /// Returns the connection string for another node's server at `address`.
         public Conninfo at(Conninfo address) {
@@ -86,12 +88,20 @@ public record AgentConfig(
     public record Validation(String command, Duration timeout) {}
 
     /// The local PostgreSQL server, how its programs are run, and the PgBouncer that this agent controls.
+    ///
+    /// @param patroniMembers the servers that Patroni managed, by name and in the order of their IDs
     public record Server(
             Path dataDirectory,
             Optional<Path> binaries,
             String ctlOptions,
             Replication replication,
-            Optional<Pooler> pooler) {}
+            Optional<Pooler> pooler,
+            Optional<ExternalSource> external,
+            Map<String, Conninfo> patroniMembers) {}
+
+    /// The source of a standby cluster, and the addresses of that cluster's servers in their order of succession.
+    public record ExternalSource(
+            Optional<Conninfo> primary, String slot, Optional<String> restoreCommand, List<Conninfo> nodes) {}
 
     /// A PgBouncer: its admin console, the `[databases]` file that the agent updates, and the names of the
     /// entries in it that follow the primary.
@@ -111,7 +121,21 @@ public record AgentConfig(
 
     /// Clone settings: extra `pg_basebackup` options, the tablespace mapping, and the backups to restore from
     /// instead.
-    public record Cloning(String baseBackupOptions, Map<Path, Path> tablespaces, Optional<Backups> backups) {}
+    public record Cloning(
+            String baseBackupOptions,
+            Map<Path, Path> tablespaces,
+            Optional<Backups> backups,
+            Optional<CloneCommand> command) {
+
+        public CloneOptions.Tool tool() {
+            return command.isPresent()
+                    ? CloneOptions.Tool.COMMAND
+                    : backups.map(Backups::tool).orElse(CloneOptions.Tool.PG_BASEBACKUP);
+        }
+    }
+
+    /// A shell command that fills a directory, and the `restore_command` with which that copy catches up.
+    public record CloneCommand(String copy, Optional<String> restore) {}
 
     /// The cluster's backups. `name` is the pgBackRest stanza or the Barman server name. `file` is the tool's
     /// configuration file, or empty for its default.
@@ -136,7 +160,11 @@ public record AgentConfig(
             boolean insecure,
             Logging logging,
             boolean guarded,
-            Set<MetricDialect> dialects) {}
+            Set<MetricDialect> dialects,
+            Optional<Health> health) {}
+
+    /// An additional listener for load balancers.
+    public record Health(Listen address, boolean tls) {}
 
     /// A listen address, in URL form, and a port.
     public record Listen(String host, int port) {
@@ -185,7 +213,8 @@ public record AgentConfig(
             boolean hookRepeats,
             String hookPrimaryName,
             Set<String> allowedAuthMethods,
-            Validation drillCheck) {
+            Validation drillCheck,
+            Validation prePromote) {
 
         /// The methods of `pg_hba.conf` that do not need the role's password or that expose it, and user name maps.
         public static final List<String> RESTRICTED_AUTH_METHODS = List.of(

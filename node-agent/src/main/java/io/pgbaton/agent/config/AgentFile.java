@@ -7,6 +7,7 @@ import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.contracts.operation.ParameterSyntax;
 import io.pgbaton.contracts.text.Labels;
+import io.pgbaton.contracts.text.NodeTags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,6 +69,10 @@ public final class AgentFile {
                     "recovery_min_apply_delay is set but priority is not 0. If this node is promoted, it must first"
                             + " replay all delayed WAL. Set priority = 0.");
         }
+        if (node.tags().containsKey(NodeTags.SYNC_PRIORITY)
+                && new NodeTags(node.tags()).mayBeSynchronous() != (new NodeTags(node.tags()).syncPriority() > 0)) {
+            warnings.add("The tags nosync and sync_priority contradict each other. nosync takes precedence.");
+        }
         return new AgentConfig.Loaded(config, warnings);
     }
 
@@ -92,7 +97,16 @@ public final class AgentFile {
                 election,
                 upstream(id),
                 isWitness(),
-                labels());
+                labels(),
+                tags());
+    }
+
+    private Map<String, String> tags() {
+        try {
+            return NodeTags.parse(settings.text("tags", ""));
+        } catch (IllegalArgumentException e) {
+            throw settings.invalid("tags", String.valueOf(e.getMessage()));
+        }
     }
 
     private Map<String, String> labels() {
@@ -180,7 +194,8 @@ public final class AgentFile {
                 network.insecure(),
                 logging,
                 settings.bool("guard", true) && !isWitness(),
-                dialects());
+                dialects(),
+                network.health());
     }
 
     private Set<MetricDialect> dialects() {
@@ -230,7 +245,9 @@ public final class AgentFile {
                                 "drill_check_timeout",
                                 Duration.ofSeconds(60),
                                 Duration.ofSeconds(1),
-                                Duration.ofMinutes(5))));
+                                Duration.ofMinutes(5))),
+                new AgentConfig.Validation(
+                        settings.text("pre_promote_command", ""), timeout("pre_promote_timeout", 20)));
     }
 
     private Set<String> allowedAuthMethods() {

@@ -36,6 +36,20 @@ public record Conninfo(Map<String, String> keywords) {
         return new Conninfo(new KeywordReader(trimmed).read());
     }
 
+    /// Parses `host` or `host:port`, with an IPv6 address in brackets.
+    public static Optional<Conninfo> ofEndpoint(String text) {
+        return Endpoints.endpoint(text)
+                .or(() -> Endpoints.endpoint(text + ":5432"))
+                .flatMap(endpoint -> new Conninfo(
+                                Map.of("host", endpoint.host(), "port", Integer.toString(endpoint.port())))
+                        .address());
+    }
+
+    /// Returns the address as [#ofEndpoint] reads it.
+    public String endpoint() {
+        return new Endpoints.Endpoint(host(), port()).urlHost() + ":" + port();
+    }
+
     public Optional<String> get(String keyword) {
         return Optional.ofNullable(keywords.get(keyword)).filter(value -> !value.isEmpty());
     }

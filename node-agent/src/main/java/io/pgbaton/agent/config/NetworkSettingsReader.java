@@ -120,12 +120,29 @@ final class NetworkSettingsReader {
         return listen(PEERS, http.host() + ":" + adjacentPort);
     }
 
-    private AgentConfig.Listen listen(String name, String defaultValue) {
-        AgentConfig.Listen listen = Endpoints.endpoint(settings.text(name, defaultValue))
+    Optional<AgentConfig.Health> health() {
+        boolean tls = settings.bool("health_tls", false);
+        if (tls && credentials.isEmpty()) {
+            throw settings.invalid("health_tls", "requires credentials");
+        }
+        Optional<AgentConfig.Listen> address = settings.text("health_listen").map(_ -> address("health_listen", ""));
+        if (address.filter(health -> health.port() == http().port() || health.port() == peers().port())
+                .isPresent()) {
+            throw settings.invalid("health_listen", "must not use the port of http_listen or peer_listen");
+        }
+        return address.map(listen -> new AgentConfig.Health(listen, tls));
+    }
+
+    private AgentConfig.Listen address(String name, String defaultValue) {
+        return Endpoints.endpoint(settings.text(name, defaultValue))
                 .map(Endpoints.Endpoint::toListenOn)
                 .map(endpoint -> new AgentConfig.Listen(endpoint.urlHost(), endpoint.port()))
                 .orElseThrow(() -> settings.invalid(
                         name, "expected address:port, with an IPv6 address in brackets and a port from 1 to 65535"));
+    }
+
+    private AgentConfig.Listen listen(String name, String defaultValue) {
+        AgentConfig.Listen listen = address(name, defaultValue);
         if (credentials.isEmpty() && !insecure && !listen.isLoopback()) {
             throw settings.invalid(
                     name,

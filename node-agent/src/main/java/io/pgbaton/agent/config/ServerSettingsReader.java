@@ -25,7 +25,8 @@ final class ServerSettingsReader {
                 settings.bool("use_replication_slots", false),
                 settings.bool("rejoin_by_clone", true),
                 applyDelay(),
-                new AgentConfig.Cloning(settings.text("pg_basebackup_options", ""), tablespaces(), backups()),
+                new AgentConfig.Cloning(
+                        settings.text("pg_basebackup_options", ""), tablespaces(), backups(), cloneCommand()),
                 failoverSlots());
         Path data = Path.of(
                 node.witness() ? "/nonexistent" : settings.required("data_directory", "the server's data directory"));
@@ -38,7 +39,74 @@ final class ServerSettingsReader {
                     + " on the command line would override the value that the agent sets: remove it");
         });
         Optional<Path> binaries = settings.text("pg_bindir").map(Path::of);
-        return new AgentConfig.Server(data.normalize(), binaries, options, replication, pooler());
+        return new AgentConfig.Server(
+                data.normalize(), binaries, options, replication, pooler(), external(node), patroniMembers());
+    }
+
+    private Optional<AgentConfig.CloneCommand> cloneCommand() {
+        Optional<String> copy = settings.text("clone_command");
+        Optional<String> restore = settings.text("clone_restore_command");
+        if (copy.isEmpty() && restore.isPresent()) {
+            throw new AgentConfigException(settings.locationOf("clone_restore_command")
+                    + "clone_restore_command must be set together with clone_command");
+        }
+        return copy.map(command -> new AgentConfig.CloneCommand(command, restore));
+    }
+
+    private Optional<AgentConfig.ExternalSource> external(AgentConfig.Node node) {
+        Optional<Conninfo> primary = settings.text("external_primary").map(this::externalPrimary);
+        Optional<String> restore = settings.text("external_restore_command");
+        String slot = settings.text("external_slot", "");
+        List<Conninfo> nodes = items("standby_cluster_nodes")
+                .map(item -> address("standby_cluster_nodes", item))
+                .toList();
+        if (!slot.matches("[a-z0-9_]{0,63}") || (!slot.isEmpty() && primary.isEmpty())) {
+            throw settings.invalid("external_slot", "expected the name of a slot on external_primary");
+        }
+        if (!nodes.isEmpty() && nodes.stream().noneMatch(node.conninfo()::sameServerAs)) {
+            throw settings.invalid(
+                    "standby_cluster_nodes", "must include this node, with the host and port of conninfo");
+        }
+        return primary.isEmpty() && restore.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new AgentConfig.ExternalSource(primary, slot, restore, nodes));
+    }
+
+    private Conninfo externalPrimary(String text) {
+        try {
+            Conninfo conninfo = Conninfo.parse(text);
+            if (conninfo.get("host").isPresent() && conninfo.get("password").isEmpty()) {
+                return conninfo;
+            }
+        } catch (IllegalArgumentException _) {
+            // Do not show the value, which may contain a password.
+        }
+        throw new AgentConfigException(
+                settings.locationOf("external_primary")
+                        + "external_primary: expected a libpq connection string with a host; put its password in the password file");
+    }
+
+    private Map<String, Conninfo> patroniMembers() {
+        Map<String, Conninfo> members = new LinkedHashMap<>();
+        items("patroni_members").forEach(item -> {
+            int equals = item.lastIndexOf('=');
+            if (equals < 1) {
+                throw settings.invalid("patroni_members", "expected NAME=HOST:PORT for each member");
+            }
+            members.put(item.substring(0, equals), address("patroni_members", item.substring(equals + 1)));
+        });
+        return members;
+    }
+
+    private Stream<String> items(String name) {
+        return Stream.of(settings.text(name, "").split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty());
+    }
+
+    private Conninfo address(String name, String text) {
+        return Conninfo.ofEndpoint(text)
+                .orElseThrow(() -> settings.invalid(name, "expected host:port for each server"));
     }
 
     private List<String> failoverSlots() {

@@ -3,8 +3,10 @@ package io.pgbaton.agent.control;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.PeerRoles;
 import io.pgbaton.agent.settings.ReplicationSettings;
+import io.pgbaton.agent.slots.PermanentSlots;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
@@ -73,8 +75,12 @@ final class Detachment {
 
     private void resetSettings() {
         try {
+            if (!server.config().server().patroniMembers().isEmpty()) {
+                PatroniHandover.returnSettings(server);
+            }
             server.postgres().reset("restart_after_crash");
             if (server.observer().last().runsAs(Role.STANDBY)) {
+                PermanentSlots.dropCopies(server, cluster.decisions().log().view());
                 for (String name : new ReplicationSettings(
                                 server.config(), cluster.decisions().log()::view)
                         .standbyOnly()

@@ -20,13 +20,16 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.patroni.PatroniProcess;
 import io.pgbaton.agent.rejoin.StandbyMoves;
 import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.agent.state.StateFileException;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
@@ -63,12 +66,14 @@ public final class MoveLoop {
     private final MoveBackoff backoff = new MoveBackoff();
     private final MoveMessages messages;
     private final Detachment detachment;
+    private final StandbyCluster standbyCluster;
     private @Nullable RequestId lastRequest;
 
     public MoveLoop(
             ServerContext server,
             ClusterContext cluster,
             Fencing fencing,
+            StandbyCluster standbyCluster,
             WakeUp wakeUp,
             Consumer<StateFileException> onFatalError) {
         this.server = server;
@@ -87,6 +92,7 @@ public final class MoveLoop {
         this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
+        this.standbyCluster = standbyCluster;
         this.detachment = new Detachment(server, cluster);
         this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
         this.serviceOrders = new ServiceActions(server, cluster);
@@ -146,7 +152,13 @@ public final class MoveLoop {
             // Create the scope before observing, so that any later decision preempts the move.
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.expireOldRequests();
-            catchUp.finishIfStreaming(server.observer().last());
+            if (awaitsPatroni()) {
+                messages.log(new Move.Stay("Patroni is running; waiting for it to stop"));
+                return POLL_MILLIS;
+            }
+            if (!standbyCluster.maintain()) {
+                catchUp.finishIfStreaming(server.observer().last());
+            }
             MoveSituation situation = situation();
             Optional<Move> unmanaged =
                     DetachRules.next(situation, server.state().isDetached());
@@ -186,6 +198,16 @@ public final class MoveLoop {
             LOG.error("Unexpected error in the control loop: {}", e.toString(), e);
             return 1_000;
         }
+    }
+
+    /// Applies only before the agent takes control. Afterward, it must always be able to fence the server.
+    private boolean awaitsPatroni() {
+        ClusterView view = cluster.decisions().log().view();
+        boolean takingControl = server.state().isDetached()
+                ? view.policy().detached() == null
+                : cluster.durable().current().equals(NodeState.NEW);
+        return takingControl
+                && PatroniProcess.managing(server.directory().path()).isPresent();
     }
 
     /// Resets the record of reported failures when the node has recovered or an operator makes a new request.

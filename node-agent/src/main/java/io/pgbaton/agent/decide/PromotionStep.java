@@ -4,6 +4,7 @@ import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
+import java.util.Optional;
 
 /// The next step toward a writable server (rules F7, L1c, L5, L6, F9, F10). After each step, the caller takes a new
 /// snapshot and requests the next one. The same inputs always yield the same step.
@@ -30,6 +31,9 @@ public sealed interface PromotionStep {
     /// Records the term on disk and *then* writes the lease file that the guard enforces (rule L6).
     record Arm() implements PromotionStep {}
 
+    /// Starts or polls `pre_promote_command`, while this node holds the lease (rule F7a).
+    record RunHook() implements PromotionStep {}
+
     /// Calls `pg_promote` on the connection that was opened before the first step.
     record Call() implements PromotionStep {}
 
@@ -51,26 +55,39 @@ public sealed interface PromotionStep {
         MISSED
     }
 
+    /// The state of `pre_promote_command`. It counts as passed on a node that has none.
+    enum Hook {
+        PENDING,
+        PASSED,
+        FAILED
+    }
+
     /// The progress of one promote command. `armed` is the term in the lease file.
-    record Progress(TailFetch tail, Term armed, boolean called, boolean writable, boolean timedOut) {
-        public static final Progress NONE = new Progress(TailFetch.NOT_YET, Term.NONE, false, false, false);
+    record Progress(TailFetch tail, Term armed, boolean called, boolean writable, boolean timedOut, Hook hook) {
+        public static final Progress NONE =
+                new Progress(TailFetch.NOT_YET, Term.NONE, false, false, false, Hook.PASSED);
+
+        public Progress withHook(Hook state) {
+            return new Progress(tail, armed, called, writable, timedOut, state);
+        }
 
         public Progress withTail(boolean complete) {
-            return new Progress(complete ? TailFetch.COMPLETE : TailFetch.MISSED, armed, called, writable, timedOut);
+            return new Progress(
+                    complete ? TailFetch.COMPLETE : TailFetch.MISSED, armed, called, writable, timedOut, hook);
         }
 
         public Progress armedFor(Term term) {
-            return new Progress(tail, term, called, writable, timedOut);
+            return new Progress(tail, term, called, writable, timedOut, hook);
         }
 
         public Progress withCall() {
-            return new Progress(tail, armed, true, writable, timedOut);
+            return new Progress(tail, armed, true, writable, timedOut, hook);
         }
 
         /// Records the server's state and whether the current timeout has passed: the claim timeout before
         /// `pg_promote` is called, and `promote_check_timeout` without progress after it.
         public Progress withObservation(boolean nowWritable, boolean deadlinePassed) {
-            return new Progress(tail, armed, called, nowWritable, deadlinePassed);
+            return new Progress(tail, armed, called, nowWritable, deadlinePassed, hook);
         }
     }
 
@@ -109,7 +126,7 @@ public sealed interface PromotionStep {
             return new Accept();
         }
 
-        return begun ? withLease(term, progress) : acquireLease(lease, snapshot.now(), progress);
+        return begun ? withLease(term, snapshot.log(), progress) : acquireLease(lease, snapshot.now(), progress);
     }
 
     private static PromotionStep acquireLease(LeaseClock lease, long now, Progress progress) {
@@ -119,11 +136,23 @@ public sealed interface PromotionStep {
         return lease.claimDue(now) ? new Claim() : new Await();
     }
 
-    private static PromotionStep withLease(Term term, Progress progress) {
+    private static PromotionStep withLease(Term term, DecisionLog log, Progress progress) {
         if (!progress.armed().equals(term)) {
             return new Arm();
         }
-        return progress.writable() ? new Done() : new Call();
+        if (progress.writable()) {
+            return new Done();
+        }
+        // A primary that resumes has no predecessor to fence, and a broken command must not keep it down.
+        boolean resumes = Optional.ofNullable(log.view().reign().before())
+                .filter(held -> held.node().equals(log.self()))
+                .isPresent();
+        return switch (resumes ? Hook.PASSED : progress.hook()) {
+            case PENDING -> new RunHook();
+            case FAILED ->
+                new Abandon("pre_promote_command failed or timed out; see pre-promote.log in state_directory");
+            case PASSED -> new Call();
+        };
     }
 
     private static PromotionStep afterCall(Decision.Promote command, Snapshot snapshot, Progress progress) {

@@ -53,6 +53,7 @@ public final class ProvisionalViews {
                 .filter("on"::equals)
                 .isPresent();
         List<NodeId> standbys = available.stream()
+                .filter(node -> known.tagsOf(node).mayBeSynchronous())
                 .filter(node -> !zoneAware
                         || !known.locationOf(node)
                                 .orElse("")

@@ -44,7 +44,8 @@ public record SlotPlan(List<String> create, List<String> drop) {
                 existing.stream()
                         .filter(slot -> slot.name().startsWith(PREFIX) && !slot.active())
                         .map(Slot::name)
-                        .filter(name -> !wanted.contains(name))
+                        .filter(name -> !wanted.contains(name)
+                                && !PhysicalCopyPlan.wanted(view, self).contains(name))
                         .toList());
     }
 

@@ -38,7 +38,7 @@ public final class BlockingSessions {
                AND CASE WHEN s.wait_event_type = 'Lock'
                         THEN a.pid IN (SELECT h.pid FROM pg_catalog.pg_locks AS w, pg_catalog.pg_locks AS h
                                         WHERE w.pid = s.pid AND %s)
-                        WHEN s.wait_event_type = 'BufferPin' THEN a.state <> 'idle'
+                        WHEN s.wait_event IN ('BufferPin', 'BufferCleanup') THEN a.state <> 'idle'
                         WHEN s.wait_event LIKE 'RecoveryConflict%%'
                         THEN a.xact_start <= first.look
                              AND pg_catalog.age(a.backend_xmin) = (SELECT pg_catalog.max(pg_catalog.age(backend_xmin))

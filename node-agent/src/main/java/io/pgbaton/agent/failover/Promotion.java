@@ -100,6 +100,7 @@ public final class Promotion {
         private final StringBuilder details = new StringBuilder();
         private final Map<String, String> data = new HashMap<>();
         private long claimDeadline = nextClaimDeadline();
+        private final PrePromoteHook hook = new PrePromoteHook(server.config());
         private long fetchedBytes;
         private boolean prepared;
         private long calledAtNanos;
@@ -108,8 +109,12 @@ public final class Promotion {
         Attempt(Decision.Promote command, @Nullable Connected connected) {
             this.command = command;
             this.connected = connected;
-            this.progress = PromotionStep.Progress.NONE.withObservation(
-                    connected == null || connected.session().initialStatus().role() == Role.PRIMARY, false);
+            this.progress = PromotionStep.Progress.NONE
+                    .withHook(hook.initialState())
+                    .withObservation(
+                            connected == null
+                                    || connected.session().initialStatus().role() == Role.PRIMARY,
+                            false);
         }
 
         private Connected standby() {
@@ -121,6 +126,12 @@ public final class Promotion {
         }
 
         MoveResult run() throws SQLException, IOException {
+            try (hook) {
+                return runSteps();
+            }
+        }
+
+        private MoveResult runSteps() throws SQLException, IOException {
             while (true) {
                 PromotionStep step = PromotionStep.next(command, snapshot(), progress);
                 Optional<MoveResult> end = end(step);
@@ -165,10 +176,14 @@ public final class Promotion {
                     yield Optional.of(MoveResult.PREEMPTED);
                 }
                 case PromotionStep.Fail(String reason) -> Optional.of(failed(command, reason));
-                case PromotionStep.Abandon(String reason) -> Optional.of(abandon(command, reason));
+                case PromotionStep.Abandon(String reason) -> {
+                    hook.close();
+                    yield Optional.of(abandon(command, reason));
+                }
                 case PromotionStep.Done _ -> Optional.of(done());
                 case PromotionStep.FetchTail _, PromotionStep.Accept _, PromotionStep.Claim _ -> Optional.empty();
-                case PromotionStep.Await _, PromotionStep.Arm _, PromotionStep.Call _ -> Optional.empty();
+                case PromotionStep.Await _, PromotionStep.Arm _, PromotionStep.Call _, PromotionStep.RunHook _ ->
+                    Optional.empty();
             };
         }
 
@@ -179,6 +194,11 @@ public final class Promotion {
                 // A separate thread sends the claim as soon as it is due.
                 case PromotionStep.Claim _, PromotionStep.Await _ -> poll();
                 case PromotionStep.Arm _ -> arm();
+                case PromotionStep.RunHook _ -> {
+                    Pause.millis(5);
+                    progress = progress.withHook(
+                            hook.poll(cluster.decisions().log().view()));
+                }
                 case PromotionStep.Call _ -> {
                     calledAtNanos = System.nanoTime();
                     progress = progress.withCall();

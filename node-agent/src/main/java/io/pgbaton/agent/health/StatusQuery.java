@@ -71,14 +71,14 @@ public final class StatusQuery {
                    CASE WHEN NOT me.recovery OR me.received IS NOT DISTINCT FROM me.replayed THEN NULL
                         ELSE (SELECT CASE WHEN s.wait_event = 'RecoveryPause' THEN '%s'
                                           WHEN s.wait_event_type = 'Lock' THEN 'a session holds a lock that replay needs'
-                                          WHEN s.wait_event_type = 'BufferPin' THEN 'a session pins a buffer that replay needs'
+                                          WHEN s.wait_event IN ('BufferPin', 'BufferCleanup') THEN 'a session pins a buffer that replay needs'
                                           ELSE 'a query needs rows that replay would remove' END
                                      || coalesce((SELECT ' (pid ' || pg_catalog.string_agg(DISTINCT h.pid::text, ', ') || ')'
                                                     FROM pg_catalog.pg_locks AS w, pg_catalog.pg_locks AS h
                                                    WHERE w.pid = s.pid AND %s), '')
                                 FROM pg_catalog.pg_stat_activity AS s
                                WHERE s.backend_type = 'startup'
-                                 AND (s.wait_event_type IN ('Lock', 'BufferPin')
+                                 AND (s.wait_event_type = 'Lock' OR s.wait_event IN ('BufferPin', 'BufferCleanup')
                                       OR s.wait_event = 'RecoveryPause' OR s.wait_event LIKE 'RecoveryConflict%%')
                                LIMIT 1) END,
                    CASE WHEN NOT me.recovery OR me.received IS NOT DISTINCT FROM me.replayed THEN NULL

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,10 @@ final class VitalsQuery {
                ARRAY(SELECT name || '=' || setting FROM pg_catalog.pg_settings WHERE name = ANY (?)),
                    ARRAY(SELECT name FROM pg_catalog.pg_settings
                          WHERE (pending_restart AND name NOT LIKE 'recovery\\_target%')
-                            OR (source = 'command line' AND name = ANY (?)) ORDER BY 1)
+                            OR (source = 'command line' AND name = ANY (?)) ORDER BY 1),
+                   extract(epoch FROM pg_catalog.pg_postmaster_start_time())::bigint,
+                   ARRAY(SELECT application_name FROM pg_catalog.pg_stat_replication
+                          WHERE sync_state IN ('sync', 'quorum') ORDER BY 1)
         """;
 
     private static final String SLOTS = """
@@ -74,7 +78,9 @@ final class VitalsQuery {
                         logicalSlots(connection, host.copiedSlots(), primary),
                         List.of((String[]) row.getArray(5).getArray()),
                         host.unloggedRelations() == 0 ? null : host.unloggedRelations(),
-                        all.size() == notable.size() ? null : all.size() - notable.size());
+                        all.size() == notable.size() ? null : all.size() - notable.size(),
+                        Instant.ofEpochSecond(row.getLong(6)),
+                        List.of((String[]) row.getArray(7).getArray()));
             }
         }
     }

@@ -29,6 +29,7 @@ public final class AgentHttp implements AutoCloseable {
     private final Optional<FleetTls> tls;
     private final WebRoutes publicRoutes;
     private final WebRoutes peerRoutes;
+    private final Optional<Runnable> healthListener;
     private final List<HttpListener> listeners = new ArrayList<>();
 
     /// The data sources of the endpoints.
@@ -60,6 +61,16 @@ public final class AgentHttp implements AutoCloseable {
         this.publicRoutes = new PublicRoutes(
                 sources, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
         this.peerRoutes = new PeerRoutes(config, sources);
+        this.healthListener = local.health()
+                .map(health -> new HealthListener(
+                        health.address(),
+                        tls.filter(_ -> health.tls()),
+                        new PublicRoutes(sources, false, local.dialects())));
+    }
+
+    /// Returns the task that serves `health_listen` until it is interrupted.
+    public Optional<Runnable> healthListener() {
+        return healthListener;
     }
 
     /// Starts both listeners. Throws a [AgentConfigException] if a port is in use.

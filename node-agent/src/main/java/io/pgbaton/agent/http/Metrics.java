@@ -172,7 +172,9 @@ final class Metrics {
                 status.described().profile(),
                 heartbeat,
                 status.view() == null ? ClusterView.empty(heartbeat.cluster()) : status.view(),
-                Instant.now().minusMillis(status.busAckAgeMillis()));
+                Instant.now().minusMillis(status.busAckAgeMillis()),
+                status.described(),
+                Instant.now());
         for (FamiliarMetric metric : FamiliarMetric.of(dialects)) {
             text.append(String.format(
                     Locale.ROOT,

@@ -7,6 +7,7 @@ import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Routes for load balancers, users and Prometheus. Health checks are public. Unless `open` is set, the other
@@ -36,7 +37,7 @@ final class PublicRoutes implements WebRoutes {
 
     @Override
     public boolean mayBlock(WebRequest request) {
-        return request.path().equals(REACH);
+        return request.path().equals(REACH) || request.path().equals("/cluster");
     }
 
     @Override
@@ -49,18 +50,11 @@ final class PublicRoutes implements WebRoutes {
                 || request.caller()
                         .filter(identity -> canView(identity, status.heartbeat().cluster()))
                         .isPresent();
+        Optional<Boolean> healthy = PatroniHealth.check(status, request);
+        if (healthy.isPresent()) {
+            return health(status, healthy.get(), authorized);
+        }
         return switch (request.path()) {
-            case "/", "/primary", "/master", "/leader", "/read-write" ->
-                health(status, PatroniHealth.isPrimary(status), authorized);
-            case "/replica" ->
-                health(
-                        status,
-                        PatroniHealth.isReplica(status, request.parameter("lag").orElse("")),
-                        authorized);
-            case "/read-only", "/readiness" ->
-                health(status, PatroniHealth.isPrimary(status) || PatroniHealth.isReplica(status, ""), authorized);
-            case "/health" -> health(status, PatroniHealth.isRunning(status), authorized);
-            case LIVENESS -> health(status, true, authorized);
             case "/patroni", "/cluster", "/metrics", NODE, REACH ->
                 authorized ? details(request, status) : WebResponse.json(403, Map.of("error", CERTIFICATE_REQUIRED));
             default -> WebResponse.json(404, Map.of("error", "No such endpoint: " + request.path()));
@@ -82,7 +76,10 @@ final class PublicRoutes implements WebRoutes {
     private WebResponse details(WebRequest request, AgentNodeStatus status) {
         return switch (request.path()) {
             case "/patroni" -> WebResponse.json(200, PatroniResponses.patroni(status));
-            case "/cluster" -> WebResponse.json(200, PatroniResponses.cluster(status));
+            case "/cluster" ->
+                WebResponse.json(
+                        200,
+                        PatroniResponses.cluster(status, sources.reachability().members()));
             case "/metrics" ->
                 WebResponse.of(
                         200,

@@ -128,7 +128,7 @@ public final class Surveyor {
     }
 
     /// Reads the server's command line from `postmaster.opts` in the data directory named by repmgr.conf.
-    private static AdoptionFacts.StartCommand startCommand(RepmgrFile conf) {
+    static AdoptionFacts.StartCommand startCommand(RepmgrFile conf) {
         Path file = Path.of(conf.get("data_directory").orElseThrow()).resolve("postmaster.opts");
         try {
             List<String> words = ShellWords.split(Files.readString(file));

@@ -16,6 +16,7 @@ final class LiveParameterCheck {
     private static final String PROBLEM = """
             SELECT CASE
                 WHEN n = 'wal_level' AND v <> 'logical'
+                     AND pg_catalog.current_setting('server_version_num')::int < 190000
                      AND EXISTS (SELECT FROM pg_catalog.pg_replication_slots WHERE slot_type = 'logical')
                     THEN 'wal_level must stay logical while logical replication slots exist'
                 WHEN n = 'max_replication_slots'

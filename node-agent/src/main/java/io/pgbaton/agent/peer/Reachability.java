@@ -30,6 +30,8 @@ public final class Reachability {
     private final LeaseState leases;
     private final ReachProbe probe;
     private final ReachRelay relay;
+    private final PeerRoles roles;
+    private final SharedResult<Map<NodeId, PeerRoles.Status>> statuses = new SharedResult<>(Duration.ofSeconds(1));
     private final SharedResult<Reach> reports = new SharedResult<>(CACHE_TIME);
     private final Map<Link, SharedResult<Reach.Way>> links = new ConcurrentHashMap<>();
 
@@ -42,6 +44,7 @@ public final class Reachability {
         this.leases = leases;
         this.probe = new ReachProbe(config, http);
         this.relay = new ReachRelay(http);
+        this.roles = new PeerRoles(http);
     }
 
     /// The result of a request. Each `message` is one line for operators.
@@ -80,6 +83,15 @@ public final class Reachability {
                 .map(relay::fetch)
                 .orElseGet(() -> new NoSuchNode("node " + node + " is not a member of cluster " + self.cluster()
                         + " according to the agent of node " + self.id()));
+    }
+
+    /// Returns the status of each server whose agent is reachable.
+    public Map<NodeId, PeerRoles.Status> members() {
+        try {
+            return statuses.get(REPORT_TIMEOUT, () -> roles.all(view()));
+        } catch (TimeoutException _) {
+            return Map.of();
+        }
     }
 
     private ClusterView view() {

@@ -2,6 +2,9 @@ package io.pgbaton.agent.postgres;
 
 import io.pgbaton.contracts.conf.ConfLine;
 import io.pgbaton.contracts.conf.RepmgrConf;
+import io.pgbaton.contracts.report.Fitness;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -29,6 +32,18 @@ public record ServerSettings(
           FROM pg_catalog.pg_settings
         """;
     private static final Set<String> ABOVE_FILES = Set.of("command line", "override");
+
+    /// Patroni passes these on the command line as well as in the files. The agent's next start reads the files.
+    private static final List<String> PATRONI_OPTIONS = Stream.concat(
+                    Fitness.LIMITS.stream(),
+                    Stream.of(
+                            "cluster_name",
+                            "max_replication_slots",
+                            "track_commit_timestamp",
+                            "wal_level",
+                            "wal_log_hints"))
+            .toList();
+
     private static final Set<String> BELOW_FILES = Set.of("default", "environment variable");
 
     /// A row of `pg_settings`.
@@ -80,11 +95,33 @@ public record ServerSettings(
         if (row == null) {
             return "";
         }
-        if (ABOVE_FILES.contains(row.source()) || (line == null && BELOW_FILES.contains(row.source()))) {
+        if ((ABOVE_FILES.contains(row.source()) && !isPatroniOption(name))
+                || (line == null && BELOW_FILES.contains(row.source()))) {
             return row.setting();
         }
         String value = line == null ? row.bootValue() : line.value();
         return row.keyword() ? keyword(value) : value;
+    }
+
+    /// The agent never puts `hot_standby` on the command line.
+    public static boolean wasStartedByPatroni(Path data) {
+        try {
+            return Files.readString(data.resolve("postmaster.opts")).contains("\"--hot_standby=");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private boolean isPatroniOption(String name) {
+        return PATRONI_OPTIONS.contains(name) && written.containsKey(name) && wasStartedByPatroni(data);
+    }
+
+    /// Returns the settings that have one value on Patroni's command line and another in the files.
+    public List<String> maskedByPatroni() {
+        return PATRONI_OPTIONS.stream()
+                .filter(name ->
+                        !next(name).replaceFirst("^hot_standby$", "replica").equals(reloaded(name)))
+                .toList();
     }
 
     /// Returns the value after a promotion, which reloads the files.

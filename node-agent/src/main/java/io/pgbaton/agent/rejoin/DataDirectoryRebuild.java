@@ -195,7 +195,7 @@ final class DataDirectoryRebuild {
         CloneOptions requested = CloneMarker.parse(server.state().rebuildMethod());
         Postgres.Outcome copied = backup(source, requested, purpose);
         boolean canFallBack = requested.tool() == null
-                && server.config().server().replication().cloning().backups().isPresent();
+                && server.config().server().replication().cloning().tool() != CloneOptions.Tool.PG_BASEBACKUP;
         if (copied.done() || !canFallBack) {
             return copied;
         }

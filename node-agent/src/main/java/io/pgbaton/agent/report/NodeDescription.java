@@ -48,7 +48,8 @@ final class NodeDescription {
                                 .filter(_ -> details.mayTakeOver())
                                 .orElse(null)),
                 node.upstream().orElse(null),
-                node.labels());
+                node.labels(),
+                node.tags());
         return new NodeDescribed(
                 node.cluster(),
                 node.id(),

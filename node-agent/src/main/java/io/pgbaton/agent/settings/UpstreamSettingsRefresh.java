@@ -5,6 +5,7 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.postgres.AutoConf;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
@@ -13,10 +14,12 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,8 @@ public final class UpstreamSettingsRefresh {
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamSettingsRefresh.class);
     private static final String CONNINFO = "primary_conninfo";
 
+    private static final long HANDOVER_NANOS = Duration.ofSeconds(20).toNanos();
+
     private final ServerContext server;
     private final ReplicationSettings settings;
 
@@ -34,6 +39,7 @@ public final class UpstreamSettingsRefresh {
     private final AutoConf applied;
 
     private boolean compared;
+    private @Nullable Long waitingSince;
 
     public UpstreamSettingsRefresh(ServerContext server, ReplicationSettings settings) {
         this.server = server;
@@ -53,12 +59,22 @@ public final class UpstreamSettingsRefresh {
                 .get(CONNINFO)
                 .orElse(status.receiver().primaryConninfo());
         Optional<NodeId> upstream = UpstreamNode.nodeOf(configured, view);
-        if (!compared && upstream.isPresent() && view.phase() instanceof Phase.Steady) {
+        if (!compared && upstream.isPresent() && view.phase() instanceof Phase.Steady && mayReconnect(view)) {
             applyConfiguration(settings.conninfoOf(view, upstream.get()));
             compared = true;
         } else if (!configured.isEmpty()) {
             addKeywords(Conninfo.parse(configured));
         }
+    }
+
+    /// The first synchronous set is taken from the connected standbys (rule C4).
+    private boolean mayReconnect(ClusterView view) {
+        if (waitingSince == null) {
+            waitingSince = System.nanoTime();
+        }
+        return server.config().server().patroniMembers().isEmpty()
+                || PatroniHandover.isComplete(view)
+                || System.nanoTime() - waitingSince > HANDOVER_NANOS;
     }
 
     /// Changes nothing on the first run, so that an adopted standby keeps its working connection.
@@ -77,10 +93,15 @@ public final class UpstreamSettingsRefresh {
                 ReplicationSettings.APPLY_DELAY,
                 server.config().server().replication().applyDelay().orElse("0"));
         wanted.put(ReplicationSettings.APPLY_DELAY, current.get(ReplicationSettings.APPLY_DELAY));
+        // Patroni's connection depends on its member slot and on a password file that only Patroni maintains.
+        boolean fromPatroni = !server.config().server().patroniMembers().isEmpty()
+                && server.directory().autoConf().get("primary_slot_name").isEmpty();
         wanted.keySet()
-                .removeIf(name -> applied.get(name)
-                        .filter(before -> !before.equals(current.get(name)))
-                        .isEmpty());
+                .removeIf(name -> !fromPatroni
+                        && server.config().server().external().isEmpty()
+                        && applied.get(name)
+                                .filter(before -> !before.equals(current.get(name)))
+                                .isEmpty());
         if (!wanted.isEmpty()) {
             if (server.config().server().replication().slots()) {
                 new UpstreamQuery(Sessions.of(server.config())).createSlot(upstream, settings.slot());

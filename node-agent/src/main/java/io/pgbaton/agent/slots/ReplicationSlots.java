@@ -3,12 +3,15 @@ package io.pgbaton.agent.slots;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.PatroniSlots;
+import io.pgbaton.agent.decide.PhysicalCopyPlan;
 import io.pgbaton.agent.decide.RetentionRules;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ReadinessQuery;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.ServerSettings;
 import io.pgbaton.agent.postgres.SessionQuery;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.StandbyMinimums;
@@ -137,7 +140,7 @@ public final class ReplicationSlots implements Runnable {
     public synchronized void reconcile() {
         try {
             Connection connection = session();
-            Readiness current = ReadinessQuery.run(connection, hostFacts());
+            Readiness current = ReadinessQuery.run(connection, hostFacts(connection));
             readiness = current;
             server.observer().promotionBlocker(current.promotionBlocker());
             List<SlotPlan.Slot> existing = listSlots(connection);
@@ -150,6 +153,18 @@ public final class ReplicationSlots implements Runnable {
             } else if (status != null) {
                 List<String> obsolete = obsoleteSlots(decisions.log().view(), existing, status.attached());
                 executeForEach(connection, obsolete, DROP, "Dropped");
+            }
+            if (status != null) {
+                executeForEach(
+                        connection,
+                        PatroniSlots.obsolete(
+                                decisions.log().view(),
+                                decisions.log().self(),
+                                server.config().server().patroniMembers().keySet(),
+                                existing,
+                                status.attached()),
+                        DROP,
+                        "Dropped Patroni's");
             }
             dropSupersededSlots(connection);
             lastFailure = "";
@@ -218,14 +233,21 @@ public final class ReplicationSlots implements Runnable {
         }
     }
 
-    private ReadinessQuery.HostFacts hostFacts() {
+    /// Returns the settings that a restart changes if they are on the server's command line.
+    private List<String> temporaryOptions(Connection connection) throws SQLException {
+        return ServerSettings.wasStartedByPatroni(server.directory().path())
+                ? ServerSettings.read(connection, server.directory().path()).maskedByPatroni()
+                : StandbyMinimums.namesNotIn(server.config().server().ctlOptions());
+    }
+
+    private ReadinessQuery.HostFacts hostFacts(Connection connection) throws SQLException {
         return new ReadinessQuery.HostFacts(
                 archiveReady,
                 server.directory().walBytesFree(),
                 server.directory().volumes(server.state().path()),
                 server.config().server().replication().slots(),
                 LogicalSlotCopies.patterns(server),
-                StandbyMinimums.namesNotIn(server.config().server().ctlOptions()),
+                temporaryOptions(connection),
                 server.observer().last().runsAs(Role.PRIMARY) ? unlogged.count() : 0,
                 Stream.of(server.directory().path(), server.state().path())
                         .filter(path -> !Files.isWritable(path))
@@ -236,6 +258,8 @@ public final class ReplicationSlots implements Runnable {
         List<SlotPlan.Slot> existing = new ArrayList<>();
         Map<String, Long> bytes = new LinkedHashMap<>();
         Map<String, Long> unusedNow = new LinkedHashMap<>();
+        List<String> copies =
+                PhysicalCopyPlan.wanted(decisions.log().view(), decisions.log().self());
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SHOW)) {
             while (row.next()) {
@@ -247,6 +271,7 @@ public final class ReplicationSlots implements Runnable {
                 }
                 if (row.getBoolean(5)
                         && !SlotPlan.isManaged(slot)
+                        && !copies.contains(slot)
                         && (row.getBoolean(4) || !LogicalSlot.isChosen(slot, LogicalSlotCopies.patterns(server)))) {
                     unusedNow.put(slot, retainedBytes);
                 }
@@ -258,7 +283,7 @@ public final class ReplicationSlots implements Runnable {
         unusedNow.keySet().retainAll(before);
         unused = Map.copyOf(unusedNow);
         idle = existing.stream()
-                .filter(slot -> !slot.active())
+                .filter(slot -> !slot.active() && !copies.contains(slot.name()))
                 .map(SlotPlan.Slot::name)
                 .toList();
         return existing;

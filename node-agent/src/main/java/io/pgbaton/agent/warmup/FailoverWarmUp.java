@@ -180,7 +180,7 @@ public final class FailoverWarmUp {
                 return progress.withObservation(progress.called(), false);
             }
             case PromotionStep.Done _, PromotionStep.Refuse _, PromotionStep.Yield _ -> {}
-            case PromotionStep.Abandon _, PromotionStep.Fail _ -> {}
+            case PromotionStep.RunHook _, PromotionStep.Abandon _, PromotionStep.Fail _ -> {}
         }
         return progress;
     }

@@ -33,7 +33,7 @@ class MetricsTest {
     private static final Term ONE = new Term(1);
 
     /// A streaming standby with 2,000 bytes to replay, in a cluster that a command labeled `tier=1`.
-    private static AgentNodeStatus page() {
+    static AgentNodeStatus page() {
         NodeProfile profile = new NodeProfile(
                 "n2",
                 NodeProfile.Kind.SERVER,

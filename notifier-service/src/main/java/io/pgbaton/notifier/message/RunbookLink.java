@@ -36,6 +36,7 @@ public record RunbookLink(String page, Optional<URI> url) {
                 "troubleshooting/replication-problems.md";
             case VIEW_RESTORED, KAFKA_UNREACHABLE, KAFKA_RESTORED -> "troubleshooting/kafka-outage.md";
             case OPERATION_FAILED -> "operations/fleet-operations.md#when-an-operation-fails";
+            case LOGICAL_SUBSCRIBER_AHEAD -> "operations/logical-replication.md#data-loss-on-postgresql-16";
             case ROLE_HOOK_FAILED -> "operations/role-hooks.md";
             case SIGNATURE_REFUSED -> "troubleshooting/expired-certificates.md#records-are-rejected";
             case REQUEST_REFUSED, REQUEST_FAILED -> "reference/reasons.md";

@@ -61,7 +61,9 @@ class LoginMatrixTest {
             "'unregister-node','node':2,'force':false",
             "'serve-node','node':2,'action':'START'",
             "'serve-node','node':2,'action':'STOP'",
-            "'serve-node','node':2,'action':'RESTART'");
+            "'serve-node','node':2,'action':'RESTART'",
+            "'tag-node','node':2,'tags':{'nosync':'true'}",
+            "'adopt-primary','node':1,'policy':{'lease':'30s'}");
 
     private static final String LABEL = "'label-cluster','labels':{'team':'pay'}";
 

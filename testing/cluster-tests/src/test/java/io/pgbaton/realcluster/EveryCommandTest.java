@@ -196,6 +196,7 @@ class EveryCommandTest {
                 "service pause --for 2h --dry-run",
                 "cluster detach --dry-run",
                 "cluster label team=payments --dry-run",
+                "node tag --node-id 2 noloadbalance=true --dry-run",
                 "cluster cleanup --keep-history 7 --dry-run",
             })
     void dryRunPrintsPlanAndChangesNothing(String command) throws IOException, InterruptedException {

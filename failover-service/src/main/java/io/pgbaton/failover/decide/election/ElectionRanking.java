@@ -42,7 +42,8 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
     }
 
     RankingResult ofFormers() {
-        return byPosition(formerPrimaries(), excludedFormers());
+        return byPosition(
+                lastWriterAfterFailedPromotion().map(List::of).orElseGet(this::formerPrimaries), excludedFormers());
     }
 
     /// Ignores the lag limit, priority 0 and `failover = manual`.
@@ -62,6 +63,30 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
                 .filter(former -> ElectionInitiator.isEmergency(freezing)
                         || answers.promised().stream().noneMatch(standby -> isTooFarAhead(standby, former)))
                 .toList();
+    }
+
+    /// Returns the last writable primary if every server has responded and none has more WAL. The failed candidates
+    /// then have no commit of their own, and choosing them again could fail forever (rule F7a).
+    private Optional<Candidate> lastWriterAfterFailedPromotion() {
+        List<Candidate> all = Stream.concat(answers.promised().stream(), answers.formerPrimaries().stream())
+                .toList();
+        boolean applies = freezing.cause() == Reason.PROMOTION_TIMED_OUT
+                && isAutomatic()
+                && leaseEnd.certain()
+                && situation.view().servers().stream()
+                        .allMatch(member ->
+                                all.stream().anyMatch(each -> each.node().equals(member.node())));
+        return all.stream()
+                .filter(former -> applies
+                        && former.node().equals(situation.lastWriter())
+                        && !situation.view().isPrimary(former.node())
+                        && !former.refused())
+                .filter(former -> all.stream()
+                        .allMatch(other -> other.position()
+                                        .timeline()
+                                        .equals(former.position().timeline())
+                                && !other.isAheadOf(former, 0)))
+                .findFirst();
     }
 
     private boolean isTooFarAhead(Candidate standby, Candidate former) {

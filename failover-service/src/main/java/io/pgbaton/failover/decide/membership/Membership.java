@@ -101,7 +101,8 @@ public final class Membership {
                             successor.address(),
                             successor.software(),
                             successor.upstream(),
-                            successor.labels());
+                            successor.labels(),
+                            successor.tags());
                     return new ClusterView.Member(member.node(), profile, member.electable(), member.upstream());
                 })
                 .orElse(member);

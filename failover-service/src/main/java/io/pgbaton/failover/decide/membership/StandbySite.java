@@ -5,7 +5,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.failover.decide.state.Situation;
-import java.util.Comparator;
 import java.util.Optional;
 
 /// Arranges the site without the primary: its leader streams from the primary, and its other nodes from the
@@ -21,10 +20,7 @@ public record StandbySite(Situation situation) {
                 .filter(member -> member.profile().election().priority() > 0 && !isWithdrawn(member.node()))
                 .filter(member -> !situation.isDetached(member.node(), Membership.MIN_DETACHED_TIME))
                 .filter(member -> !followsAnotherAtSite(member))
-                .min(Comparator.comparing((ClusterView.Member member) -> view.members().stream()
-                                .noneMatch(other -> member.node().equals(other.upstream())))
-                        .thenComparing(member -> -member.profile().election().priority())
-                        .thenComparing(ClusterView.Member::node))
+                .min(view.leaderPreference())
                 .map(ClusterView.Member::node);
     }
 

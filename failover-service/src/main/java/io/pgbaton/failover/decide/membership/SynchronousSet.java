@@ -8,13 +8,17 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.evidence.NodeCondition;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -33,6 +37,9 @@ public final class SynchronousSet {
     /// A heartbeat lists at most this many attached standbys.
     private static final int MAX_REPORTED_STANDBYS = 32;
 
+    private static final Duration INHERITED_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RECONNECT_TIME = Duration.ofSeconds(2);
+
     private final Situation situation;
     private final DecisionBuilder draft;
     private final SynchronousRules.Rule rule;
@@ -48,10 +55,12 @@ public final class SynchronousSet {
     /// Updates the set while the primary is writable. A standby leaves the set when it stops being electable, which
     /// takes a sustained outage.
     public void update() {
-        if (!situation.of(situation.primary()).is(NodeCondition.WRITABLE)) {
+        if (!situation.of(situation.primary()).is(NodeCondition.WRITABLE) || awaitsInheritedStandbys()) {
             return;
         }
-        desired().filter(next -> !next.equals(current.orElse(EMPTY))).ifPresent(this::change);
+        desired()
+                .filter(next -> !next.equals(current.orElse(EMPTY)) || isBlockedByInheritedSet())
+                .ifPresent(this::change);
     }
 
     private Optional<ClusterPolicy.Synchronous> desired() {
@@ -62,22 +71,80 @@ public final class SynchronousSet {
         };
     }
 
+    /// The first set replaces one that another manager chose, and should have the same standbys (rule C4).
+    private boolean awaitsInheritedStandbys() {
+        return current.isEmpty()
+                && rule.mode() != SynchronousRules.Mode.OFF
+                && !situation.phaseLasted(INHERITED_TIMEOUT)
+                && situation.view().members().stream()
+                                .filter(member -> isSynchronous(member.node()) && isEligible(member))
+                                .count()
+                        < reportedSynchronous().size();
+    }
+
+    private boolean isBlockedByInheritedSet() {
+        return current.isEmpty()
+                && rule.mode() == SynchronousRules.Mode.ON
+                && situation.phaseLasted(INHERITED_TIMEOUT)
+                && situation
+                        .of(situation.primary())
+                        .readiness()
+                        .map(Readiness::unconfirmed)
+                        .isPresent();
+    }
+
+    private List<String> reportedSynchronous() {
+        return situation
+                .of(situation.primary())
+                .readiness()
+                .map(Readiness::vitals)
+                .map(ServerVitals::synchronousStandbys)
+                .orElse(List.of());
+    }
+
+    private boolean isSynchronous(NodeId node) {
+        return current.map(set -> set.has(node))
+                .orElseGet(() -> reportedSynchronous().contains(situation.name(node)));
+    }
+
+    private boolean selectsByPriority() {
+        return situation.view().policy().overrides().selectsByPriority();
+    }
+
     private NavigableSet<NodeId> eligible() {
-        return situation.view().members().stream()
-                .filter(this::isEligible)
-                .map(ClusterView.Member::node)
-                .collect(Collectors.toCollection(TreeSet::new));
+        Stream<NodeId> nodes =
+                situation.view().members().stream().filter(this::isEligible).map(ClusterView.Member::node);
+        if (selectsByPriority()) {
+            nodes = nodes.sorted(Comparator.comparing(this::isLeaving)
+                            .thenComparing(
+                                    node -> -situation.view().tagsOf(node).syncPriority())
+                            .thenComparing(node -> !isSynchronous(node))
+                            .thenComparing(Comparator.naturalOrder()))
+                    .limit(rule.standbys());
+        }
+        return nodes.collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// Without a quorum, commits block as soon as one synchronous standby stops.
+    private boolean isLeaving(NodeId node) {
+        return situation.managed().drains(node)
+                || situation.isDetached(node, RECONNECT_TIME)
+                || !situation.isReporting(node);
     }
 
     /// Whether strict mode would have too few synchronous standbys without this node.
     public static boolean isIndispensable(Situation situation, NodeId node) {
         SynchronousRules.Rule rule = situation.synchronousRule();
         boolean waitsForIt = situation.view().policy().commitsWaitFor().stream().anyMatch(set -> set.has(node));
-        long others = situation.view().members().stream()
-                .filter(member -> !member.node().equals(node))
-                .filter(member -> mayConfirm(situation, member))
-                .count();
-        return rule.mode() == SynchronousRules.Mode.STRICT && waitsForIt && others < rule.standbys();
+        return rule.mode() == SynchronousRules.Mode.STRICT && waitsForIt && !hasReplacement(situation, node);
+    }
+
+    /// Whether enough other standbys can confirm commits.
+    public static boolean hasReplacement(Situation situation, NodeId node) {
+        return situation.view().members().stream()
+                        .filter(member -> !member.node().equals(node) && mayConfirm(situation, member))
+                        .count()
+                >= situation.synchronousRule().standbys();
     }
 
     private ClusterPolicy.Synchronous of(Collection<NodeId> standbys) {
@@ -107,7 +174,9 @@ public final class SynchronousSet {
     private void fill(Set<NodeId> set, NodeId primary, int required, List<NodeId> preferred) {
         Stream<NodeId> others = situation.view().members().stream()
                 .map(ClusterView.Member::node)
-                .filter(node -> rule.zoneAware() && situation.isServer(node));
+                .filter(node -> rule.zoneAware()
+                        && situation.isServer(node)
+                        && situation.view().tagsOf(node).mayBeSynchronous());
         Stream.concat(preferred.stream(), others)
                 .distinct()
                 .filter(node -> !set.contains(node) && rule.allows(situation.view(), primary, node))
@@ -121,6 +190,7 @@ public final class SynchronousSet {
 
     private static boolean mayConfirm(Situation situation, ClusterView.Member member) {
         return member.electable()
+                && situation.view().tagsOf(member.node()).mayBeSynchronous()
                 && situation.synchronousRule().allows(situation.view(), situation.primary(), member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER
                 && member.profile().election().priority() > 0
@@ -233,8 +303,11 @@ public final class SynchronousSet {
             return policy;
         }
         NavigableSet<NodeId> left = new TreeSet<>(current.orElseThrow().standbys());
-        if (rule.zoneAware()) {
-            answers.promised().forEach(standby -> left.add(standby.node()));
+        if (rule.zoneAware() || selectsByPriority()) {
+            answers.promised().stream()
+                    .map(standby -> standby.node())
+                    .filter(node -> situation.view().tagsOf(node).mayBeSynchronous())
+                    .forEach(left::add);
         }
         left.removeIf(node -> !rule.allows(situation.view(), chosen, node));
         int required = current.orElseThrow().required();

@@ -58,7 +58,9 @@ record PolicyChangeCheck(Situation situation, OperationAction.SetPolicy change) 
         boolean stricter =
                 becomesZoneAware || (strict && (current.mode() != rule.mode() || rule.standbys() > current.standbys()));
         long available = servers()
-                .filter(member -> member.electable() && rule.allows(view, situation.primary(), member.node()))
+                .filter(member -> member.electable()
+                        && view.tagsOf(member.node()).mayBeSynchronous()
+                        && rule.allows(view, situation.primary(), member.node()))
                 .count();
         int needed = strict ? rule.standbys() : 1;
         return stricter && available < needed

@@ -12,11 +12,13 @@ import io.pgbaton.contracts.operation.OperationTask.Stage;
 import io.pgbaton.contracts.operation.OperationTask.StepKind;
 import io.pgbaton.contracts.operation.OperationTask.TaskStep;
 import io.pgbaton.contracts.operation.Place;
+import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.membership.StandbySite;
+import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -241,13 +243,18 @@ public record TaskPlan(Situation situation, Operation operation) {
     }
 
     private boolean blocksCommits(NodeId standby) {
-        return situation
-                .view()
-                .policy()
-                .commitsWaitFor()
-                .filter(set ->
-                        set.has(standby) && set.required() == set.standbys().size())
-                .isPresent();
+        PolicyOverrides policy = situation.managed().overrides();
+        boolean replaced = policy.selectsByPriority()
+                && !policy.drainTime().isZero()
+                && SynchronousSet.hasReplacement(situation, standby);
+        return !replaced
+                && situation
+                        .view()
+                        .policy()
+                        .commitsWaitFor()
+                        .filter(set -> set.has(standby)
+                                && set.required() == set.standbys().size())
+                        .isPresent();
     }
 
     String result() {

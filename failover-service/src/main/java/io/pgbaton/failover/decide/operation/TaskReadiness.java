@@ -89,6 +89,7 @@ record TaskReadiness(Situation situation, Operation operation) {
         long remaining = servers()
                 .map(this::member)
                 .filter(member -> member.profile().election().priority() > 0 && remainsElectable(member))
+                .filter(member -> situation.view().tagsOf(member.node()).mayBeSynchronous())
                 .count();
         return remaining > rule.standbys()
                 ? Optional.empty()

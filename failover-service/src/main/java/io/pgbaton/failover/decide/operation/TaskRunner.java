@@ -25,6 +25,7 @@ import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.OperationProgress;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.NodeCondition;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,8 +122,15 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             store(Stage.WAITING, "", null);
             return;
         }
+        boolean draining = work.drains() && work.begun() == null;
         if (held) {
             stopTimer();
+            if (draining) {
+                drain(work, false);
+            }
+            return;
+        }
+        if (draining && !draft.hasWaited(Milestone.Kind.TASK_WAITING, drainTime())) {
             return;
         }
         if (work.begun() == null
@@ -134,6 +142,8 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             case StepCheck.CheckFailed(String why) ->
                 continueWith(situation.managed(), work.withFailure(why).next());
             case StepCheck.Failed(String why) -> fail(why);
+            case StepCheck.Ready _ when needsDrain(work) -> drain(work, true);
+            case StepCheck.Waiting _ when draining && isAnotherStandbyDown(work) -> drain(work, false);
             case StepCheck.Ready(NodeId node) -> execute(work, node);
             case StepCheck.Complete _ -> continueWith(situation.managed(), work.next());
             case StepCheck.Waiting(String why) -> awaitStep(work, task.message() + " timed out: " + why);
@@ -144,6 +154,29 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
                 }
             }
         }
+    }
+
+    private Duration drainTime() {
+        return situation.managed().overrides().drainTime();
+    }
+
+    private boolean needsDrain(Work work) {
+        return work.steps().getFirst().kind() == StepKind.RESTART_STANDBY
+                && !work.drains()
+                && !drainTime().isZero();
+    }
+
+    /// The drained standby may then be the only one that can serve reads.
+    private boolean isAnotherStandbyDown(Work work) {
+        return checks().servers()
+                .filter(node -> !node.equals(work.steps().getFirst().node())
+                        && !situation.view().isPrimary(node))
+                .anyMatch(node ->
+                        !situation.isReporting(node) || !situation.of(node).is(NodeCondition.STREAMING));
+    }
+
+    private void drain(Work work, boolean drains) {
+        store(Stage.RUNNING, task.message(), work.withDraining(drains));
     }
 
     /// `target` is the standby to restart, or the next primary.

@@ -7,11 +7,14 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.decision.StandingOrders;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the requests that start or end a cluster's history: registering its primary, registering it again after a
@@ -44,7 +48,69 @@ record LifecycleRequests(Situation situation) {
                             ? "; use --force to replace the cluster's data with that of " + situation.name(id)
                             : ""));
         }
-        return checkAgent(id).orElseGet(() -> checkServer(id));
+        return checkAgent(id)
+                .or(this::checkOtherManager)
+                .or(() -> checkExternalSource(id))
+                .orElseGet(() -> checkServer(id));
+    }
+
+    Feasibility checkAdopt(Request.AdoptPrimary wish) {
+        Feasibility registration = checkRegister(wish.node());
+        if (!(registration instanceof Feasibility.Possible)) {
+            return registration;
+        }
+        NodeEvidence node = situation.of(wish.node());
+        String name = situation.name(wish.node());
+        long lease = new PolicyOverrides(wish.policy(), null).leaseMillis(Long.MAX_VALUE);
+        if (node.agent().filter(agent -> lease >= 3 * agent.heartbeatMillis()).isEmpty()) {
+            return Feasibility.refused("the lease must be at least three times the heartbeat_interval of " + name);
+        }
+        return node.is(NodeCondition.WRITABLE)
+                ? Feasibility.possible("adopt " + name + " as the first primary", "set the policy " + wish.policy())
+                : Feasibility.notYet(name + " does not accept writes");
+    }
+
+    Optional<Feasibility> checkOtherManager() {
+        return situation.evidence().nodes().stream()
+                .filter(node -> situation.isReporting(node.node()))
+                .flatMap(node -> node
+                        .agent()
+                        .map(AgentReport::otherManager)
+                        .map(manager -> manager + " is running on " + situation.name(node.node())
+                                + "; pause it and stop it first")
+                        .stream())
+                .findFirst()
+                .map(Feasibility::notYet);
+    }
+
+    /// A standby cluster is promoted only after its source has stopped, and only on a node with all its WAL.
+    private Optional<Feasibility> checkExternalSource(NodeId id) {
+        List<NodeEvidence> nodes = situation.evidence().nodes().stream()
+                .filter(node -> situation.isReporting(node.node())
+                        && node.agent().map(AgentReport::standbyCluster).isPresent())
+                .toList();
+        for (NodeEvidence node : nodes) {
+            String name = situation.name(node.node());
+            if (node.is(NodeCondition.STREAMING)
+                    && node.agent().orElseThrow().standbyCluster() == AgentReport.StandbyClusterRole.LEADER) {
+                return Optional.of(new Feasibility.NotYet(
+                        Reason.PRIMARY_MAY_BE_RUNNING,
+                        name + " is streaming from external_primary; stop that server first"));
+            }
+            if (walEnd(node) > walEnd(situation.of(id))) {
+                return Optional.of(
+                        Feasibility.notYet(name + " has more WAL than " + situation.name(id) + "; register that node"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static long walEnd(NodeEvidence node) {
+        return node.lastHeartbeat().map(LastHeartbeat::wal).stream()
+                .flatMap(wal -> Stream.concat(Stream.ofNullable(wal.received()), Stream.ofNullable(wal.replayed())))
+                .mapToLong(Lsn::bytes)
+                .max()
+                .orElse(0);
     }
 
     Feasibility checkServer(NodeId id) {
@@ -246,6 +312,22 @@ record LifecycleRequests(Situation situation) {
     /// Starts a term above every promised one, with `id` as the only member. The other nodes join as new standbys,
     /// so none can be elected before it streams from this primary.
     void register(DecisionBuilder draft, Request request, NodeId id) {
+        register(draft, request, id, inheritedBy(id), new SynchronousSet(situation, draft).atRegistration(id));
+    }
+
+    /// Without a set in the view, commits keep waiting for the standbys that the previous manager chose (rule C4).
+    void adopt(DecisionBuilder draft, Request request, Request.AdoptPrimary wish) {
+        ManagedState managed = inheritedBy(wish.node());
+        register(
+                draft, request, wish.node(), managed.with(managed.overrides().changed(wish.policy(), List.of())), null);
+    }
+
+    private void register(
+            DecisionBuilder draft,
+            Request request,
+            NodeId id,
+            ManagedState managed,
+            ClusterPolicy.@Nullable Synchronous set) {
         NodeEvidence node = situation.of(id);
         Term first = situation.nextTerm();
         List<ClusterView.Opened> opened =
@@ -255,10 +337,10 @@ record LifecycleRequests(Situation situation) {
         failOpenRequest(draft, Reason.PRIMARY_REGISTERED);
         draft.setPolicy(new ClusterPolicy(
                         policy.pause(),
-                        new SynchronousSet(situation, draft).atRegistration(id),
+                        set,
                         null,
                         policy.standingOrders().register(id).start(id))
-                .with(inheritedBy(id))
+                .with(managed)
                 .with(situation.defaults().published())
                 .with(LeaseTermsUpdate.atRegistration(situation.rules())));
         draft.change(

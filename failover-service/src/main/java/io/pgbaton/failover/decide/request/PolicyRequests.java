@@ -52,6 +52,8 @@ public final class PolicyRequests {
                     Request.FollowUpstream _,
                     Request.ServeNode _,
                     Request.LabelCluster _,
+                    Request.TagNode _,
+                    Request.AdoptPrimary _,
                     Request.StartOperation _,
                     Request.ControlOperation _,
                     Request.CancelSwitchover _,

@@ -28,7 +28,10 @@ public record RequestCheck(Situation situation, boolean rolling) {
         }
         return switch (wish) {
             case Request.DetachCluster _ -> checkPrimary().orElseGet(new DetachRequests(situation)::checkDetach);
-            case Request.AttachCluster attach -> new DetachRequests(situation).checkAttach(attach);
+            case Request.AttachCluster attach ->
+                new LifecycleRequests(situation)
+                        .checkOtherManager()
+                        .orElseGet(() -> new DetachRequests(situation).checkAttach(attach));
             case Request.RegisterPrimary(NodeId node) -> new LifecycleRequests(situation).checkRegister(node);
             case Request.ReregisterPrimary again -> new LifecycleRequests(situation).checkReregister(again);
             case Request.RemoveCluster remove -> new LifecycleRequests(situation).checkRemove(remove);
@@ -43,6 +46,8 @@ public record RequestCheck(Situation situation, boolean rolling) {
                 checkPrimary().orElseGet(() -> new CloneRequests(situation).check(clone));
             case Request.RejoinNode(NodeId node) -> rejoin(node);
             case Request.Pause _, Request.Resume _, Request.Acknowledge _ -> PolicyRequests.check(situation, wish);
+            case Request.TagNode tag -> new TagRequests(situation).check(tag);
+            case Request.AdoptPrimary adopt -> new LifecycleRequests(situation).checkAdopt(adopt);
             case Request.LabelCluster label -> new LabelRequests(situation).check(label);
             case Request.AcceptLoss accept ->
                 new PromotionCheck(situation, accept.to()).acceptLoss(accept.confirmsStopped());

@@ -157,6 +157,8 @@ public final class RequestDispatcher {
             case Request.Pause wish -> PolicyRequests.pause(situation, draft, request, wish);
             case Request.Resume _ -> PolicyRequests.resume(situation, draft, request);
             case Request.Acknowledge _ -> PolicyRequests.acknowledge(situation, draft, request);
+            case Request.TagNode wish -> new TagRequests(situation).execute(draft, request, wish);
+            case Request.AdoptPrimary wish -> new LifecycleRequests(situation).adopt(draft, request, wish);
             case Request.LabelCluster wish -> new LabelRequests(situation).execute(draft, request, wish);
             case Request.AcceptLoss wish -> acceptLoss(request, wish);
             case Request.StartOperation wish -> new OperationRequests(situation).start(draft, request, wish);

@@ -70,7 +70,10 @@ public final class EffectiveRules {
                 PolicySetting.format(defaults.options().minimumInterval());
             case SYNCHRONOUS_MODE -> synchronous.mode().name().toLowerCase(Locale.ROOT);
             case SYNCHRONOUS_STANDBYS -> Integer.toString(synchronous.standbys());
-            case SYNCHRONOUS_ZONE_AWARE -> "off";
+            case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> "off";
+            case SYNCHRONOUS_SELECTION -> "quorum";
+            case DRAIN_TIME -> PolicySetting.format(PolicyOverrides.NONE.drainTime());
+            case PERMANENT_SLOTS -> "";
         };
         return view.policy()
                 .overrides()

@@ -1,17 +1,48 @@
 package io.pgbaton.contracts.adopt;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.pgbaton.contracts.id.NodeId;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A repmgr-managed cluster as seen from one node: the registered nodes, the problems to fix, and the translation
+/// A repmgr or Patroni cluster as seen from one node: its nodes, the problems to fix, and the translation
 /// of the node's settings.
-public record Survey(NodeId node, List<Registered> nodes, List<Finding> findings, Translation settings) {
+public record Survey(
+        NodeId node,
+        List<Registered> nodes,
+        List<Finding> findings,
+        Translation settings,
+        @Nullable Patroni patroni) {
 
+    @JsonCreator
     public Survey {
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         findings = findings == null ? List.of() : List.copyOf(findings);
+    }
+
+    public Survey(NodeId node, List<Registered> nodes, List<Finding> findings, Translation settings) {
+        this(node, nodes, findings, settings, null);
+    }
+
+    /// The additional facts about a Patroni cluster. `cluster` and `httpListen` are the defaults for agent.conf.
+    public record Patroni(String cluster, String httpListen, Map<String, String> policy, List<Judged> settings) {
+        public Patroni {
+            policy = Collections.unmodifiableMap(new TreeMap<>(policy));
+            settings = settings == null ? List.of() : List.copyOf(settings);
+        }
+    }
+
+    /// What becomes of one of Patroni's settings. Its value is omitted, because it could be a secret.
+    public record Judged(String name, Verdict verdict, String note) {}
+
+    public enum Verdict {
+        MAPPED,
+        UNNECESSARY,
+        UNSUPPORTED
     }
 
     /// A node's registered or actual role.

@@ -12,10 +12,13 @@ import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.text.Labels;
+import io.pgbaton.contracts.text.NodeTags;
 import io.pgbaton.contracts.text.Traceparent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -206,6 +209,31 @@ public record ClusterView(
                 .ifPresent(first -> labelSets.add(first.profile().labels()));
         labelSets.add(policy().standingOrders().labels());
         return Labels.merged(labelSets);
+    }
+
+    public NodeTags tagsOf(NodeId node) {
+        return new NodeTags(member(node).map(member -> member.profile().tags()).orElse(Map.of()))
+                .overriddenBy(policy().standingOrders().tagsOf(node));
+    }
+
+    /// Whether `node` is the node of the standby site from which the others stream (rule P5).
+    public boolean leadsStandbySite(NodeId node) {
+        return isAtStandbySite(node)
+                && members.stream()
+                        .filter(member ->
+                                isAtStandbySite(member.node()) && Objects.equals(member.upstream(), reign.primary()))
+                        .filter(member -> member.profile().election().priority() > 0)
+                        .min(leaderPreference())
+                        .filter(member -> member.node().equals(node))
+                        .isPresent();
+    }
+
+    /// Orders the candidates for the leader of the standby site, starting with the best.
+    public Comparator<Member> leaderPreference() {
+        return Comparator.comparing((Member member) ->
+                        members.stream().noneMatch(other -> member.node().equals(other.upstream())))
+                .thenComparing(member -> -member.profile().election().priority())
+                .thenComparing(Member::node);
     }
 
     /// The witnesses that vote on the primary's lease (rule L8).

@@ -57,7 +57,7 @@ public record NodeStatus(
         STANDBY_SITE
     }
 
-    /// Describes the running work, the exclusion and the parameters that need a restart. Empty if there are none.
+    /// Describes the running work, the exclusion, a pending restart and the tags. Empty if there are none.
     public String notes() {
         Stream<String> restart = pendingRestart.isEmpty()
                 ? Stream.empty()
@@ -66,7 +66,10 @@ public record NodeStatus(
                         Stream.ofNullable(progress).map(WorkProgress::describe),
                         Stream.ofNullable(exclusion)
                                 .map(why -> why.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
-                        restart)
+                        restart,
+                        profile.tags().entrySet().stream()
+                                .filter(tag -> !tag.getValue().equals("false"))
+                                .map(Object::toString))
                 .flatMap(notes -> notes)
                 .collect(Collectors.joining("; "));
     }

@@ -1,8 +1,11 @@
 package io.pgbaton.contracts.metric;
 
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.vitals.ServerVitals;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +18,8 @@ import java.util.function.ToDoubleFunction;
 public enum FamiliarMetric {
     PATRONI_POSTGRES_RUNNING("1 if PostgreSQL is running", node -> flag(node.isRunning())),
     PATRONI_PRIMARY("1 if the node is the primary", node -> flag(node.isPrimary())),
-    PATRONI_STANDBY_LEADER("always 0; the leader of a standby site counts as a replica", node -> 0),
+    PATRONI_STANDBY_LEADER(
+            "1 if the node leads a standby site or a standby cluster", node -> flag(node.isStandbyLeader())),
     PATRONI_REPLICA("1 if the node is a standby", node -> flag(node.isStandby())),
     PATRONI_SYNC_STANDBY("1 if the node is a synchronous standby", node -> flag(node.confirmsCommits())),
     PATRONI_XLOG_LOCATION(
@@ -50,6 +54,49 @@ public enum FamiliarMetric {
     PATRONI_IS_PAUSED(
             "1 if automatic failover is paused",
             node -> flag(node.view().policy().paused().isPresent())),
+    PATRONI_VERSION("the version of Patroni whose metrics these are, as 40100 for 4.1.0", _ -> 40_100),
+    PATRONI_PENDING_RESTART(
+            "1 if a changed parameter requires a restart",
+            node -> flag(node.vitals()
+                    .filter(vitals -> !vitals.pendingRestart().isEmpty())
+                    .isPresent())),
+    PATRONI_POSTGRES_STATE(
+            "4 cloning or rewinding, 5 running, 6 starting, 11 stopping, 12 stopped, 14 crashed, -1 hung",
+            node -> switch (node.last().server().state()) {
+                case REBUILDING -> 4;
+                case RUNNING -> 5;
+                case STARTING -> 6;
+                case STOPPING -> 11;
+                case STOPPED, NO_DATA -> 12;
+                case CRASHED -> 14;
+                case HUNG -> -1;
+            }),
+    PATRONI_POSTMASTER_START_TIME(
+            "the Unix time at which PostgreSQL started; 0 if unknown",
+            node -> node.vitals()
+                    .map(ServerVitals::startedAt)
+                    .map(Instant::getEpochSecond)
+                    .orElse(0L)),
+    PATRONI_QUORUM_STANDBY(
+            "1 if the node is a synchronous standby and synchronous_selection is quorum",
+            node -> flag(
+                    node.confirmsCommits() && !node.view().policy().overrides().selectsByPriority())),
+    PATRONI_XLOG_REPLAYED_TIMESTAMP(
+            "the Unix time of the last heartbeat minus the replay lag; 0 on the primary",
+            node -> node.isStandby() ? node.heard().toEpochMilli() / 1_000.0 - lag(node) : 0),
+    PATRONI_POSTGRES_IN_ARCHIVE_RECOVERY(
+            "1 if the standby is not streaming, so that only restore_command can supply WAL",
+            node -> flag(node.isStandby() && !node.isStreaming())),
+    PATRONI_FAILOVER_PRIORITY(
+            "the node's priority", node -> node.profile().election().priority()),
+    PATRONI_FAILSAFE_MODE_ENABLED("always 1, because standbys can renew the lease during a Kafka outage", _ -> 1),
+    PATRONI_FAILSAFE_MODE_IS_ACTIVE("1 if the primary is running without Kafka", node -> flag(node.runsWithoutKafka())),
+    PATRONI_FAILSAFE_MEMBER(
+            "1 if the node is the primary or grants its lease",
+            node -> flag(node.view()
+                    .member(node.last().node())
+                    .filter(ClusterView.Member::electable)
+                    .isPresent())),
     PG_UP("1 if PostgreSQL is running", node -> flag(node.isRunning())),
     PG_REPLICATION_IS_REPLICA("1 if the server is a standby", node -> flag(node.isStandby())),
     PG_REPLICATION_LAG_SECONDS("the age of the last replayed commit in seconds; 0 on a primary", FamiliarMetric::lag),

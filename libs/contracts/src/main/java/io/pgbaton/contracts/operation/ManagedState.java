@@ -2,6 +2,7 @@ package io.pgbaton.contracts.operation;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -125,6 +126,12 @@ public record ManagedState(
     private ManagedState withEvacuated(Stream<Place> places) {
         return new ManagedState(
                 task, control, parameters, places.toList(), secondSite, policy, access, drill, removedSystem);
+    }
+
+    /// Whether a rolling restart has taken `node` out of the load balancers.
+    public boolean drains(NodeId node) {
+        OperationTask.Work work = task == null ? null : task.work();
+        return work != null && work.drains() && work.steps().getFirst().node().equals(node);
     }
 
     public boolean evacuates(NodeProfile node) {

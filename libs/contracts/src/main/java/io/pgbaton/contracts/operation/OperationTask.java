@@ -47,13 +47,15 @@ public record OperationTask(
     /// @param begun null until the first step has begun, and then the `serverStart` that its node had reported
     /// @param gapMillis the longest interruption of writes in a drill so far
     /// @param failure why a drill fails once it has switched back
+    /// @param draining whether the standby of the first step fails its load balancer's health checks
     public record Work(
             List<TaskStep> steps,
             NodeId primary,
             Term term,
             @Nullable String begun,
             @Nullable Long gapMillis,
-            @Nullable String failure) {
+            @Nullable String failure,
+            @Nullable Boolean draining) {
 
         @JsonCreator
         public Work {
@@ -64,8 +66,26 @@ public record OperationTask(
             this(steps, primary, term, begun, null, null);
         }
 
+        public Work(
+                List<TaskStep> steps,
+                NodeId primary,
+                Term term,
+                @Nullable String begun,
+                @Nullable Long gapMillis,
+                @Nullable String failure) {
+            this(steps, primary, term, begun, gapMillis, failure, null);
+        }
+
         public Work begin(NodeId currentPrimary, Term current, String serverStart) {
-            return new Work(steps, currentPrimary, current, serverStart, gapMillis, failure);
+            return new Work(steps, currentPrimary, current, serverStart, gapMillis, failure, draining);
+        }
+
+        public Work withDraining(boolean drains) {
+            return new Work(steps, primary, term, begun, gapMillis, failure, drains ? true : null);
+        }
+
+        public boolean drains() {
+            return Boolean.TRUE.equals(draining);
         }
 
         public Work next() {

@@ -39,6 +39,28 @@ public record PolicyOverrides(
         return get(PolicySetting.MAXIMUM_LAG).flatMap(Units::bytes);
     }
 
+    /// Whether only the required number of standbys is synchronous, instead of a quorum of all.
+    public boolean selectsByPriority() {
+        return get(PolicySetting.SYNCHRONOUS_SELECTION)
+                .filter("priority"::equals)
+                .isPresent();
+    }
+
+    /// The default covers three failed health checks at intervals of three seconds.
+    public Duration drainTime() {
+        return duration(PolicySetting.DRAIN_TIME).orElse(Duration.ofSeconds(10));
+    }
+
+    public List<String> permanentSlots() {
+        return get(PolicySetting.PERMANENT_SLOTS)
+                .map(names -> List.of(names.split(",", -1)))
+                .orElse(List.of());
+    }
+
+    public boolean copiesMemberSlots() {
+        return get(PolicySetting.COPY_MEMBER_SLOTS).filter("on"::equals).isPresent();
+    }
+
     /// Returns the lease that a primary uses under this policy.
     public long leaseMillis(long configured) {
         return duration(PolicySetting.LEASE).map(Duration::toMillis).orElse(configured);

@@ -20,7 +20,11 @@ public enum PolicySetting {
     MINIMUM_FAILOVER_INTERVAL,
     SYNCHRONOUS_MODE,
     SYNCHRONOUS_STANDBYS,
-    SYNCHRONOUS_ZONE_AWARE;
+    SYNCHRONOUS_ZONE_AWARE,
+    SYNCHRONOUS_SELECTION,
+    DRAIN_TIME,
+    PERMANENT_SLOTS,
+    COPY_MEMBER_SLOTS;
 
     public static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
 
@@ -63,7 +67,10 @@ public enum PolicySetting {
                         .orElseThrow(() -> invalid(text, "a size from 0 to 256TB, such as 16MB"));
             case ON_CRASH -> oneOf(text.replace('_', '-'), "failover", "lossless-failover", "restart");
             case SYNCHRONOUS_MODE -> oneOf(asSwitch(text), "off", "on", "strict");
-            case SYNCHRONOUS_ZONE_AWARE -> oneOf(asSwitch(text), "off", "on");
+            case SYNCHRONOUS_SELECTION -> oneOf(text, "quorum", "priority");
+            case DRAIN_TIME -> duration(text, Duration.ZERO, Duration.ofMinutes(1));
+            case PERMANENT_SLOTS -> slotNames(text);
+            case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> oneOf(asSwitch(text), "off", "on");
             case SYNCHRONOUS_STANDBYS ->
                 Optional.of(text)
                         .filter(count -> count.matches("[1-9][0-9]?"))
@@ -88,6 +95,19 @@ public enum PolicySetting {
                 .filter(time -> time.compareTo(min) >= 0 && time.compareTo(max) <= 0)
                 .map(PolicySetting::format)
                 .orElseThrow(() -> invalid(text, "a duration from " + format(min) + " to " + format(max)));
+    }
+
+    private String slotNames(String text) {
+        List<String> names = Stream.of(text.split(",", -1))
+                .map(String::strip)
+                .distinct()
+                .sorted()
+                .toList();
+        if (names.size() > 32
+                || !names.stream().allMatch(name -> name.matches("(?!repmgr_slot_|pgbaton_)[a-z0-9_]{1,63}"))) {
+            throw invalid(text, "1 to 32 comma-separated slot names that do not start with repmgr_slot_ or pgbaton_");
+        }
+        return String.join(",", names);
     }
 
     private static String asSwitch(String text) {

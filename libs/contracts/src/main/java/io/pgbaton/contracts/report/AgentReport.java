@@ -1,7 +1,9 @@
 package io.pgbaton.contracts.report;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.pgbaton.contracts.id.NodeId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The state of the agent itself. Agents that send no such report support neither cluster policies nor detaching.
 ///
@@ -12,6 +14,8 @@ import java.util.List;
 /// @param restoring the data directory is set up for a point-in-time recovery, which is known before the server starts
 /// @param storedMembers the members of the view that the agent has stored (rule T1)
 /// @param closeCalls the number of minutes of the last hour in which less than half of the lease remained
+/// @param standbyCluster the node's role while its cluster follows an external source, and otherwise null
+/// @param otherManager the failover manager that still runs on this node, or null
 public record AgentReport(
         long heartbeatMillis,
         boolean stopping,
@@ -19,9 +23,34 @@ public record AgentReport(
         boolean detached,
         boolean restoring,
         List<NodeId> storedMembers,
-        int closeCalls) {
+        int closeCalls,
+        @Nullable StandbyClusterRole standbyCluster,
+        @Nullable String otherManager) {
 
+    public enum StandbyClusterRole {
+        LEADER,
+        /// A leader whose only source is an archive.
+        ARCHIVE_LEADER,
+        FOLLOWER
+    }
+
+    @JsonCreator
     public AgentReport {
         storedMembers = storedMembers == null ? List.of() : List.copyOf(storedMembers);
+    }
+
+    public AgentReport(
+            long heartbeatMillis,
+            boolean stopping,
+            boolean excused,
+            boolean detached,
+            boolean restoring,
+            List<NodeId> storedMembers,
+            int closeCalls) {
+        this(heartbeatMillis, stopping, excused, detached, restoring, storedMembers, closeCalls, null, null);
+    }
+
+    public boolean leadsStandbyCluster() {
+        return standbyCluster != null && standbyCluster != StandbyClusterRole.FOLLOWER;
     }
 }

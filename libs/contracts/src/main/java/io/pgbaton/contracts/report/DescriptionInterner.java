@@ -48,7 +48,9 @@ public final class DescriptionInterner {
                         now.logicalSlots(),
                         now.pendingRestart(),
                         now.unloggedRelations(),
-                        now.slotsOmitted()),
+                        now.slotsOmitted(),
+                        now.startedAt(),
+                        now.synchronousStandbys()),
                 next.promotionBlocker());
     }
 }

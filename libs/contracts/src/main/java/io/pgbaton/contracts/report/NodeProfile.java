@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.text.Labels;
+import io.pgbaton.contracts.text.NodeTags;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,11 +21,24 @@ public record NodeProfile(
         Address address,
         Software software,
         @Nullable NodeId upstream,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        Map<String, String> tags) {
 
     @JsonCreator
     public NodeProfile {
         labels = labels == null ? Map.of() : Labels.of(labels);
+        tags = NodeTags.of(tags);
+    }
+
+    public NodeProfile(
+            String name,
+            Kind kind,
+            Election election,
+            Address address,
+            Software software,
+            @Nullable NodeId upstream,
+            Map<String, String> labels) {
+        this(name, kind, election, address, software, upstream, labels, Map.of());
     }
 
     public NodeProfile(
@@ -102,5 +116,20 @@ public record NodeProfile(
     /// Returns the agent's installation ID, or null if there is none.
     public @Nullable String installation() {
         return software.installation();
+    }
+
+    /// Returns the profile with `overrides` added to its tags.
+    public NodeProfile withTags(Map<String, String> overrides) {
+        return overrides.isEmpty()
+                ? this
+                : new NodeProfile(
+                        name,
+                        kind,
+                        election,
+                        address,
+                        software,
+                        upstream,
+                        labels,
+                        new NodeTags(tags).overriddenBy(overrides).values());
     }
 }

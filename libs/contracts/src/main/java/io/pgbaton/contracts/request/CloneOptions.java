@@ -38,7 +38,9 @@ public record CloneOptions(
     public enum Tool {
         PG_BASEBACKUP,
         PGBACKREST,
-        BARMAN;
+        BARMAN,
+        /// The node's `clone_command`.
+        COMMAND;
 
         /// Returns the program name, which the CLI also uses.
         public String program() {

@@ -8,7 +8,9 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.text.NodeTags;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +42,8 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         @JsonSubTypes.Type(value = ServeNode.class, name = "serve-node"),
         @JsonSubTypes.Type(value = CancelSwitchover.class, name = "cancel-switchover"),
         @JsonSubTypes.Type(value = LabelCluster.class, name = "label-cluster"),
+        @JsonSubTypes.Type(value = TagNode.class, name = "tag-node"),
+        @JsonSubTypes.Type(value = AdoptPrimary.class, name = "adopt-primary"),
         @JsonSubTypes.Type(value = ReregisterPrimary.class, name = "reregister-primary"),
         @JsonSubTypes.Type(value = RemoveCluster.class, name = "remove-cluster"),
         @JsonSubTypes.Type(value = DetachCluster.class, name = "detach-cluster"),
@@ -175,6 +179,24 @@ public record Request(RequestId id, ClusterId cluster, Asked asked, Wish wish) {
         public LabelCluster {
             labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels == null ? Map.of() : labels));
             removed = removed == null ? List.of() : List.copyOf(removed);
+        }
+    }
+
+    /// Sets `tags` on `node`, and deletes the `removed` tags that an earlier request set.
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record TagNode(NodeId node, Map<String, String> tags, List<String> removed) implements Wish {
+        public TagNode {
+            tags = NodeTags.validated(tags == null ? Map.of() : tags);
+            removed = removed == null
+                    ? List.of()
+                    : removed.stream().map(NodeTags::canonicalName).toList();
+        }
+    }
+
+    /// Registers the running primary of another manager, with `policy` in effect from its first lease (rule C4).
+    public record AdoptPrimary(NodeId node, Map<String, String> policy) implements Wish {
+        public AdoptPrimary {
+            policy = new OperationAction.SetPolicy(policy, List.of()).set();
         }
     }
 

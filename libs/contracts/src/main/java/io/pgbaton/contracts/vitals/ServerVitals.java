@@ -2,6 +2,7 @@ package io.pgbaton.contracts.vitals;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// retain little WAL are only counted, in `slotsOmitted` (null for none). `archiveFailedAt` is the segment on which
 /// `archive_command` is failing, or null. `settings` holds the server's values of [#SETTINGS], as shown by
 /// `pg_settings.setting`. `pendingRestart` names the settings whose configured value needs a restart.
-/// `unloggedRelations` counts unlogged tables, indexes and sequences, and is null if there are none.
+/// `unloggedRelations` counts unlogged tables, indexes and sequences, and is null if there are none. `startedAt` is the
+/// postmaster's start time, and `synchronousStandbys` names the connected standbys that can confirm a commit.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServerVitals(
         List<Volume> volumes,
@@ -24,7 +26,9 @@ public record ServerVitals(
         List<LogicalSlot> logicalSlots,
         List<String> pendingRestart,
         @Nullable Long unloggedRelations,
-        @Nullable Integer slotsOmitted) {
+        @Nullable Integer slotsOmitted,
+        @Nullable Instant startedAt,
+        List<String> synchronousStandbys) {
 
     public static final int MOST_SLOTS = 8;
 
@@ -52,6 +56,31 @@ public record ServerVitals(
         settings = settings == null ? Map.of() : Map.copyOf(settings);
         logicalSlots = logicalSlots == null ? List.of() : List.copyOf(logicalSlots);
         pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
+        synchronousStandbys = synchronousStandbys == null ? List.of() : List.copyOf(synchronousStandbys);
+    }
+
+    public ServerVitals(
+            List<Volume> volumes,
+            List<Slot> slots,
+            @Nullable String archiveFailedAt,
+            Ages ages,
+            Map<String, String> settings,
+            List<LogicalSlot> logicalSlots,
+            List<String> pendingRestart,
+            @Nullable Long unloggedRelations,
+            @Nullable Integer slotsOmitted) {
+        this(
+                volumes,
+                slots,
+                archiveFailedAt,
+                ages,
+                settings,
+                logicalSlots,
+                pendingRestart,
+                unloggedRelations,
+                slotsOmitted,
+                null,
+                List.of());
     }
 
     public ServerVitals(

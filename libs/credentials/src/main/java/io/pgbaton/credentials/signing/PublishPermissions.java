@@ -27,6 +27,7 @@ public final class PublishPermissions {
             EventKind.SETTING_OVERRULED,
             EventKind.UNLOGGED_TABLES_RESET,
             EventKind.ARCHIVE_GAP,
+            EventKind.LOGICAL_SUBSCRIBER_AHEAD,
             EventKind.ROLE_HOOK_FAILED,
             EventKind.NODE_FENCED,
             EventKind.NODE_SERVICE,

@@ -9,11 +9,13 @@ import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
+import io.pgbaton.contracts.text.NodeTags;
 import io.pgbaton.credentials.AccessRole;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The role that each route of the three services requires. Routes that are not listed are denied.
@@ -63,7 +65,7 @@ public final class AccessTable {
             rule(Scope.SOME, VIEWER, "GET", "/docs/[\\w-]+/[\\w.-]+"),
             rule(Scope.NAMED, VIEWER, "GET", "(/live)?/clusters/{cluster}"),
             // monitor
-            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream)"),
+            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream|discovery)"),
             rule(Scope.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}(/(readiness|series))?"),
             rule(Scope.SOME, ADMIN, "POST", "/api/v1/history/cleanup").withDryRunRole(OPERATOR),
             rule(Scope.ALL, ADMIN, "GET", "/api/v1/audit"),
@@ -184,6 +186,13 @@ public final class AccessTable {
                     case START, STOP, RESTART -> ADMIN;
                 };
             case Request.CloneStandby clone -> CloneOptions.replacesData(clone.options()) ? ADMIN : OPERATOR;
+            // these two tags decide whether commits are replicated synchronously
+            case Request.TagNode tag ->
+                Stream.of(NodeTags.NOSYNC, NodeTags.SYNC_PRIORITY)
+                                .anyMatch(name -> tag.tags().containsKey(name)
+                                        || tag.removed().contains(name))
+                        ? ADMIN
+                        : OPERATOR;
             case Request.StartOperation start -> roleFor(start.operation().action());
             case Request.ControlOperation control ->
                 switch (control.signal()) {
@@ -206,6 +215,7 @@ public final class AccessTable {
                     Request.UnregisterNode _,
                     Request.PromoteStandby _,
                     Request.LabelCluster _,
+                    Request.AdoptPrimary _,
                     Request.AcceptLoss _ -> ADMIN;
         };
     }

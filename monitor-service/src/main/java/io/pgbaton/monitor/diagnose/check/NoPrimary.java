@@ -39,6 +39,12 @@ public final class NoPrimary implements ClusterCheck {
     }
 
     private static Optional<String> withoutRegisteredPrimary(ClusterSnapshot now) {
+        if (now.isStandbyCluster()) {
+            return Optional.of("No node of the standby cluster is running.")
+                    .filter(_ -> now.nodes().stream()
+                            .noneMatch(node ->
+                                    now.isReporting(node) && now.node(node).serves(Role.STANDBY)));
+        }
         if (now.view().wasRemoved()) {
             return Optional.empty(); // NotRegistered reports the agents that are still running.
         }

@@ -26,7 +26,7 @@ public final class NotRegistered implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
-        if (now.view().wasRemoved()) {
+        if (now.view().wasRemoved() && !now.isStandbyCluster()) {
             return now.nodes().stream().map(node -> KIND.found(node, ofRemovedCluster(now, node)));
         }
         if (now.view().primary().isEmpty()) {

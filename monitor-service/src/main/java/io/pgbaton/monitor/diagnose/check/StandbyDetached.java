@@ -3,9 +3,11 @@ package io.pgbaton.monitor.diagnose.check;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.ReplayState;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds a running standby that is not streaming, or that streams from a different upstream than the view
@@ -27,6 +29,17 @@ public final class StandbyDetached implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        if (now.isStandbyCluster()) {
+            return now.nodes().stream()
+                    .filter(node -> now.isReporting(node)
+                            && now.node(node).serves(Role.STANDBY)
+                            && !now.node(node).isStreaming())
+                    .filter(node -> !now.node(node)
+                            .standbyClusterRole()
+                            .equals(Optional.of(AgentReport.StandbyClusterRole.ARCHIVE_LEADER)))
+                    .map(node -> KIND.found(
+                            node, "The node %s of the standby cluster is not streaming.".formatted(now.name(node))));
+        }
         return now.view().members().stream()
                 .filter(member -> now.isReporting(member.node())
                         && !now.isForeign(member.node())

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.migration.assess;
 
+import io.pgbaton.agent.postgres.ShellWords;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.adopt.Survey.Setting;
 import io.pgbaton.contracts.id.NodeId;
@@ -131,14 +132,17 @@ public final class SettingsTranslator {
     /// Converts a server's startup options to `pg_ctl_options` for agent.conf. They may be the only place that
     /// specifies the port or, as on Debian, `config_file`.
     /// Returns an empty string if there are no options. Omits `-D`, which the agent supplies.
-    private static String toPgCtlOptions(List<String> options) {
+    public static String toPgCtlOptions(List<String> options) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < options.size(); i++) {
             String option = options.get(i);
             if (option.equals("-D")) {
                 i++;
             } else if (!option.startsWith("-D")) {
-                words.add(PLAIN.matcher(option).matches() ? option : "'" + option + "'");
+                words.add(
+                        PLAIN.matcher(option).matches()
+                                ? option
+                                : ShellWords.quoted(option).replaceAll("[\"\\\\]", "\\\\$0"));
             }
         }
         return words.isEmpty() ? "" : "-o \"" + String.join(" ", words) + "\"";

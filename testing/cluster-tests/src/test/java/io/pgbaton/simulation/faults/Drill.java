@@ -351,6 +351,8 @@ public enum Drill {
     LONG_LEASE((cluster, _) -> new AvailabilityDrills(cluster).longLease()),
     LEASE_SHORTENED((cluster, _) -> new AvailabilityDrills(cluster).leaseShortened()),
     FIT_STANDBY_IS_BEHIND((cluster, _) -> new FitnessDrills(cluster).fitStandbyIsBehind()),
+    PRE_PROMOTE_FAILS((cluster, _) -> new FitnessDrills(cluster).prePromoteFails()),
+    LOST_AFTER_PRIORITY_CHANGE((cluster, _) -> new OperationDrills(cluster).lostAfterPriorityChange()),
     NO_STANDBY_IS_FIT((cluster, _) -> new FitnessDrills(cluster).noStandbyIsFit()),
     DAMAGED_BEFORE_SWITCHOVER((cluster, _) -> new FitnessDrills(cluster).damagedBeforeSwitchover()),
     DRILL_ACROSS_TAKEOVERS((cluster, _) -> new OperationDrills(cluster).drillAcrossTakeovers()),

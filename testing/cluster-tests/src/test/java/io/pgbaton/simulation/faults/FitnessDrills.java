@@ -32,6 +32,21 @@ record FitnessDrills(SimulatedCluster cluster) {
         finish(cluster.view().policy().commitsWaitFor().isEmpty());
     }
 
+    /// No standby may be promoted, so the crashed primary must resume (rule F7a).
+    void prePromoteFails() {
+        SimulatedHost primary = cluster.host(cluster.primary());
+        List<SimulatedHost> standbys = standbys();
+        cluster.hosts().forEach(host -> host.disk().prePromoteSucceeds = false);
+        cluster.run(SETTLED);
+        primary.server().kill();
+        if (cluster.reaches(
+                _ -> standbys.stream().anyMatch(host -> host.server().isWritable()), REPORTED)) {
+            throw new Violation("F7a: a node was promoted although its hook failed");
+        }
+        cluster.runUntil(_ -> primary.server().isWritable(), REPORTED);
+        cluster.hosts().forEach(host -> host.disk().prePromoteSucceeds = true);
+    }
+
     void noStandbyIsFit() {
         standbys().forEach(FitnessDrills::damage);
         cluster.run(REPORTED);

@@ -187,6 +187,8 @@ public enum Mutation {
     FITNESS_IGNORED,
     /// P7: an agent responds to an inspection request with its last periodic result.
     STALE_FACTS,
+    /// F7a: a node is promoted although its `pre_promote_command` failed.
+    HOOK_IGNORED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -76,6 +76,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.FITNESS_IGNORED), Optional.of(Drill.FIT_STANDBY_IS_BEHIND), 20),
             new MutationCase(Set.of(Mutation.TAIL_OPTIONAL), Optional.of(Drill.FIT_STANDBY_IS_BEHIND), 20),
             new MutationCase(Set.of(Mutation.FITNESS_IGNORED), Optional.of(Drill.NO_STANDBY_IS_FIT), 20),
+            new MutationCase(Set.of(Mutation.HOOK_IGNORED), Optional.of(Drill.PRE_PROMOTE_FAILS), 5),
+            new MutationCase(Set.of(Mutation.QUORUM_UNPROVEN), Optional.of(Drill.LOST_AFTER_PRIORITY_CHANGE), 50),
             new MutationCase(Set.of(Mutation.STALE_FACTS), Optional.of(Drill.DAMAGED_BEFORE_SWITCHOVER), 20),
             new MutationCase(Set.of(Mutation.SITE_IGNORED), Optional.of(Drill.SITE_LOST), 10),
             new MutationCase(Set.of(Mutation.STOP_ASSUMED), Optional.of(Drill.SITE_CUT_OFF), 10),

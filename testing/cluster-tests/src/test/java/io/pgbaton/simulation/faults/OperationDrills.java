@@ -99,6 +99,22 @@ final class OperationDrills {
         requireNoLoss();
     }
 
+    /// A tag moves the only synchronous standby to a lagging node just before the primary is lost (rule F5).
+    void lostAfterPriorityChange() {
+        complete(new OperationAction.SetPolicy(Map.of("synchronous_selection", "priority"), List.of()));
+        run(8_000, 10_000);
+        SimulatedHost late = west.getLast();
+        cluster.network()
+                .slow(primary.address(), late.address(), cluster.chance().millis(1_000, 2_000));
+        run(500, 1_000);
+        cluster.submit(new Request.TagNode(late.node(), Map.of("sync_priority", "2"), List.of()));
+        run(0, 1_500);
+        primary.powerOff();
+        run(6_000, 9_000);
+        cluster.network().heal();
+        primary.boot();
+    }
+
     void lostAfterEvacuation() {
         complete(new OperationAction.Evacuate(new Place(null, primary.address())));
         requireNoLoss();

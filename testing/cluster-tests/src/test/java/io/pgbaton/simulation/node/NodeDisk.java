@@ -29,6 +29,8 @@ public final class NodeDisk {
 
     /// What an inspection of the server would find.
     public List<Defect> defects = List.of();
+    /// Whether `pre_promote_command` succeeds, or null if the node has none.
+    public @Nullable Boolean prePromoteSucceeds;
     /// The rejection message of `failover_validation_command`, or null if it succeeds.
     public @Nullable String refusal;
     /// The file `standing`: the agent's promises.

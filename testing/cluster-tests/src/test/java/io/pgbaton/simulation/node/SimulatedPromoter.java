@@ -46,7 +46,8 @@ final class SimulatedPromoter {
         private final int session;
         private long deadline;
         private boolean responded;
-        private PromotionStep.Progress progress = PromotionStep.Progress.NONE;
+        private PromotionStep.Progress progress = PromotionStep.Progress.NONE.withHook(
+                env.host().disk().prePromoteSucceeds == null ? PromotionStep.Hook.PASSED : PromotionStep.Hook.PENDING);
 
         Attempt(Decision.Promote command, int session, long deadline) {
             this.command = command;
@@ -96,6 +97,7 @@ final class SimulatedPromoter {
                 // a separate thread sends the claim when it is due
                 case PromotionStep.Claim _, PromotionStep.Await _ -> program.after(POLL_INTERVAL, this::step);
                 case PromotionStep.Arm _ -> arm();
+                case PromotionStep.RunHook _ -> program.after(20 * POLL_INTERVAL, this::endHook);
                 case PromotionStep.Call _ -> call();
                 case PromotionStep.Done _ -> done();
                 case PromotionStep.Abandon _ ->
@@ -132,6 +134,13 @@ final class SimulatedPromoter {
             agent.change(
                     standing -> standing.adopt(command.term(), alreadyWritable ? standing.view() : command.basedOn()),
                     () -> agent.lease().writeFile(this::armed));
+        }
+
+        private void endHook() {
+            boolean failed = Boolean.FALSE.equals(env.host().disk().prePromoteSucceeds)
+                    && !env.world().mutations().has(Mutation.HOOK_IGNORED);
+            progress = progress.withHook(failed ? PromotionStep.Hook.FAILED : PromotionStep.Hook.PASSED);
+            step();
         }
 
         private void armed() {

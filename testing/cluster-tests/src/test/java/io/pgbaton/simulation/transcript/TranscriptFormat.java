@@ -82,6 +82,7 @@ final class TranscriptFormat {
             case PromotionStep.Accept _,
                     PromotionStep.Claim _,
                     PromotionStep.Arm _,
+                    PromotionStep.RunHook _,
                     PromotionStep.Await _,
                     PromotionStep.Fail _,
                     PromotionStep.Yield _ -> Optional.empty();

@@ -30,12 +30,21 @@ public final class PrometheusServer implements AutoCloseable {
 
     /// Starts the server. `target` is the host and port to scrape.
     public PrometheusServer(String target) {
+        this("static_configs", "targets: ['" + target + "']");
+    }
+
+    /// Starts a server that finds its targets through HTTP service discovery.
+    public static PrometheusServer discovering(String url) {
+        return new PrometheusServer("http_sd_configs", "url: '" + url + "'");
+    }
+
+    private PrometheusServer(String mechanism, String source) {
         try {
             Path settings = Files.writeString(directory.resolve("prometheus.yml"), """
                 global: {scrape_interval: 2s, scrape_timeout: 2s}
                 scrape_configs:
-                  - {job_name: pgbaton, static_configs: [{targets: ['%s']}]}
-                """.formatted(target));
+                  - {job_name: pgbaton, %s: [{%s}]}
+                """.formatted(mechanism, source));
             process = new ProcessBuilder(List.of(
                             "prometheus",
                             "--config.file=" + settings,

@@ -1,0 +1,64 @@
+package io.pgbaton.failover.decide.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.script.ScriptedAgent;
+import io.pgbaton.failover.script.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FirstPrimaryTest {
+
+    private static final NodeId FIRST = new NodeId(1);
+
+    private final World world = new World();
+
+    @Test
+    void adoptionHasItsPolicyInTheFirstViewAndBlocksNoCommit() {
+        world.agent(1).role = Role.PRIMARY;
+        world.agent(2).upstream = FIRST;
+        world.run(Duration.ofSeconds(2));
+        world.submit(new Request.AdoptPrimary(FIRST, Map.of("lease", "30", "synchronous_mode", "strict")));
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.logged(Decision.ViewChanged.class))
+                .map(change -> change.view().policy())
+                .allMatch(policy -> policy.overrides().leaseMillis(0) == 30_000)
+                .noneMatch(policy ->
+                        policy.commitsWaitFor().filter(set -> set.has(FIRST)).isPresent());
+        assertThat(world.view().policy().commitsWaitFor())
+                .contains(new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))));
+    }
+
+    @Test
+    void standbyClusterIsPromotedOnlyWithoutSourceAndWithAllWal() {
+        world.agent(1).standbyCluster = AgentReport.StandbyClusterRole.FOLLOWER;
+        ScriptedAgent leader = world.agent(2);
+        leader.standbyCluster = AgentReport.StandbyClusterRole.LEADER;
+        leader.upstream = new NodeId(9);
+        leader.lsn += 100;
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.check(new Request.RegisterPrimary(FIRST)))
+                .asString()
+                .contains("streaming from external_primary");
+        leader.upstream = null;
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.check(new Request.RegisterPrimary(FIRST))).asString().contains("n2 has more WAL");
+        assertThat(world.check(new Request.RegisterPrimary(leader.node))).isInstanceOf(Feasibility.Possible.class);
+    }
+
+    @Test
+    void refusesRegistrationWhilePatroniRuns() {
+        world.agent(1).role = Role.PRIMARY;
+        world.agent(2).otherManager = "Patroni";
+        world.run(Duration.ofSeconds(2));
+        assertThat(world.check(new Request.RegisterPrimary(FIRST))).asString().contains("Patroni is running on n2");
+    }
+}

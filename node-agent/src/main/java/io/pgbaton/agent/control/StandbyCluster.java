@@ -1,0 +1,199 @@
+package io.pgbaton.agent.control;
+
+import io.pgbaton.agent.concurrent.LogThrottle;
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.StandbyClusterRules;
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.RemoteSession;
+import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.settings.ReplicationSettings;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.agent.state.DurableNodeState;
+import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.report.ServerState;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the node of a cluster without a primary attached to its external source, as [StandbyClusterRules] decides.
+/// It runs in the control loop, so it cannot interfere with a promotion.
+public final class StandbyCluster {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StandbyCluster.class);
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// Returns `primary_conninfo` if the server is receiving WAL. The argument is whether an archive counts.
+    private static final String SOURCE = """
+        SELECT pg_catalog.current_setting('primary_conninfo') WHERE pg_catalog.pg_is_in_recovery()
+           AND (?::boolean OR EXISTS (SELECT FROM pg_catalog.pg_stat_wal_receiver WHERE status = 'streaming'))
+        """;
+
+    private final ServerContext server;
+    private final DecisionLogState decisions;
+    private final DurableNodeState durable;
+    private final Runnable onChange;
+    private final Map<Conninfo, RemoteSession> sessions = new HashMap<>();
+    private final LogThrottle warnings = new LogThrottle();
+    private long checkedAt = System.nanoTime() - INTERVAL_NANOS;
+    private long leaderSeenAt = System.nanoTime();
+
+    public StandbyCluster(
+            ServerContext server, DecisionLogState decisions, DurableNodeState durable, Runnable onChange) {
+        this.server = server;
+        this.decisions = decisions;
+        this.durable = durable;
+        this.onChange = onChange;
+    }
+
+    private Optional<AgentConfig.ExternalSource> source() {
+        return server.config()
+                .server()
+                .external()
+                .filter(_ -> StandbyClusterRules.applies(decisions.log().view(), durable.current()));
+    }
+
+    /// Returns null unless this node follows an external source.
+    public AgentReport.@Nullable StandbyClusterRole role() {
+        return source().map(source -> leads(
+                                source,
+                                server.directory()
+                                        .autoConf()
+                                        .get("primary_conninfo")
+                                        .orElse(""))
+                        ? source.primary()
+                                .map(_ -> AgentReport.StandbyClusterRole.LEADER)
+                                .orElse(AgentReport.StandbyClusterRole.ARCHIVE_LEADER)
+                        : AgentReport.StandbyClusterRole.FOLLOWER)
+                .orElse(null);
+    }
+
+    private static boolean leads(AgentConfig.ExternalSource source, String primaryConninfo) {
+        try {
+            return primaryConninfo.isBlank()
+                    || source.nodes().stream().noneMatch(Conninfo.parse(primaryConninfo)::sameServerAs);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /// Returns whether this node follows an external source.
+    boolean maintain() {
+        Optional<AgentConfig.ExternalSource> source = source();
+        if (source.isEmpty()) {
+            sessions.values().forEach(RemoteSession::close);
+            return false;
+        }
+        Observation last = server.observer().last();
+        boolean down = last.state() == ServerState.STOPPED || last.state() == ServerState.CRASHED;
+        // Until the whole log is read, a removal may be followed by a registration.
+        boolean certain = decisions.isCaughtUp() || decisions.log().view().version() == 0;
+        if (certain
+                && (down || last.runsAs(Role.STANDBY))
+                && !server.state().isDetached()
+                && System.nanoTime() - checkedAt >= INTERVAL_NANOS) {
+            try {
+                update(source.get(), down);
+            } catch (SQLException | IOException e) {
+                if (warnings.isDue()) {
+                    LOG.warn("Failed to follow the external source: {}", ServerContext.oneLine(e));
+                }
+            }
+            checkedAt = System.nanoTime();
+        }
+        return true;
+    }
+
+    private void update(AgentConfig.ExternalSource source, boolean down) throws SQLException, IOException {
+        AgentConfig.Node node = server.config().node();
+        List<Conninfo> nodes = source.nodes().isEmpty() ? List.of(node.conninfo()) : source.nodes();
+        int self = IntStream.range(0, nodes.size())
+                .filter(i -> nodes.get(i).sameServerAs(node.conninfo()))
+                .findFirst()
+                .orElseThrow();
+        List<Integer> leaders = IntStream.range(0, source.nodes().size())
+                .filter(i -> isLeader(source, nodes.get(i)))
+                .boxed()
+                .toList();
+        if (!leaders.isEmpty()) {
+            leaderSeenAt = System.nanoTime();
+        }
+        // A server may need WAL before it accepts connections, so it never starts without an upstream.
+        Optional<Integer> upstream = StandbyClusterRules.upstream(
+                self,
+                nodes.size(),
+                node.election().priority() > 0,
+                leaders,
+                down ? Long.MAX_VALUE : (System.nanoTime() - leaderSeenAt) / 1_000_000);
+        if (upstream.isPresent()) {
+            apply(source, upstream.filter(i -> i != self).map(nodes::get));
+        }
+    }
+
+    private boolean isLeader(AgentConfig.ExternalSource source, Conninfo address) {
+        try {
+            return sessions
+                    .computeIfAbsent(address, _ -> new RemoteSession(server.config()))
+                    .query(
+                            server.config().node().at(address),
+                            connection -> SettingQuery.column(
+                                    connection,
+                                    SOURCE,
+                                    Boolean.toString(source.primary().isEmpty())))
+                    .stream()
+                    .anyMatch(conninfo -> leads(source, conninfo));
+        } catch (SQLException e) {
+            LOG.debug("Failed to query {}: {}", address, ServerContext.oneLine(e));
+            return false;
+        }
+    }
+
+    private void apply(AgentConfig.ExternalSource source, Optional<Conninfo> leader) throws SQLException, IOException {
+        ReplicationSettings replication = new ReplicationSettings(server.config(), decisions.log()::view);
+        Optional<Conninfo> upstream = leader.map(address ->
+                        replication.forStreaming(server.config().node().at(address)))
+                .or(() -> source.primary().map(primary -> {
+                    Map<String, String> keywords = new LinkedHashMap<>(
+                            replication.forStreaming(primary).keywords());
+                    keywords.putAll(primary.keywords());
+                    return new Conninfo(keywords);
+                }));
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "primary_conninfo",
+                upstream.map(conninfo -> conninfo.formatForLibpq(
+                                server.directory().version().major()))
+                        .orElse(""),
+                "primary_slot_name",
+                leader.isEmpty() ? source.slot() : "",
+                // The source's standbys would block every commit after the promotion.
+                "synchronous_standby_names",
+                ""));
+        source.restoreCommand().ifPresent(command -> settings.put("restore_command", command));
+        settings.entrySet()
+                .removeIf(setting ->
+                        server.directory().autoConf().get(setting.getKey()).equals(Optional.of(setting.getValue())));
+        if (source.restoreCommand().isPresent() && !server.state().isCatchingUp()) {
+            // Lets the server restore history files, and removes the command after the promotion.
+            server.state().markCatchingUp();
+        }
+        if (!settings.isEmpty()) {
+            server.postgres().configure(settings);
+            LOG.info(
+                    "Following {}",
+                    leader.map(address -> "the standby leader at " + address.endpoint())
+                            .orElse("the external source as the standby leader"));
+            onChange.run();
+        }
+    }
+}
