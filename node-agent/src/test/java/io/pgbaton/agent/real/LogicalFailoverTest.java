@@ -4,6 +4,7 @@ import static io.pgbaton.agent.real.PublishingCluster.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.fleet.junit.RealKafka;
 import io.pgbaton.fleet.kafka.KafkaBroker;
@@ -57,10 +58,29 @@ class LogicalFailoverTest {
             nodes.crashPostmaster();
             nodes.subscriber.assertHasExactlyRowsOfPrimary();
 
+            assertThat(nodes.cluster.publishedText()).doesNotContain("logical_subscriber_ahead");
             nodes.subscriber.server.execute("DROP SUBSCRIPTION " + Subscriber.SLOT);
             for (int number = 1; number <= 3; number++) {
                 nodes.node(number).awaitValue("SELECT count(*) FROM pg_replication_slots WHERE plugin <> ''", "0");
             }
+        }
+    }
+
+    @Test
+    void reportsSubscriberThatIsAheadOfNewPrimary(KafkaBroker broker) throws Exception {
+        try (PublishingCluster nodes = new PublishingCluster(broker, 16)) {
+            nodes.start();
+            nodes.awaitSlotOnCandidate();
+            for (String standby : List.of("n2", "n3")) {
+                Signal.STOP.sendTo(Long.parseLong(nodes.primary()
+                        .server
+                        .query("SELECT pid FROM pg_stat_replication WHERE application_name = '" + standby + "'")));
+            }
+            nodes.subscriber.awaitNewRows();
+            nodes.primary().killHost();
+            nodes.freezeStandbys();
+            nodes.cluster.promote(2, null);
+            nodes.cluster.awaitEvent(2, EventKind.LOGICAL_SUBSCRIBER_AHEAD, "slot orders resumed at");
         }
     }
 

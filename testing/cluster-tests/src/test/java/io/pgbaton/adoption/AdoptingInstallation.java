@@ -1,5 +1,6 @@
 package io.pgbaton.adoption;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.fleet.kafka.KafkaBroker;
@@ -8,6 +9,7 @@ import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.ExternalCommand.Result;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.fleet.process.OsUser;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.run.Installation;
 import java.io.IOException;
@@ -20,13 +22,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
-/// An unpacked distribution on the single host of a [RepmgrCluster]. It runs two services and one agent per node.
+/// An unpacked distribution on the single host of a cluster. It runs two services and one agent per node.
 final class AdoptingInstallation implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final RepmgrCluster repmgr;
+    private final Path directory;
+    private final IntFunction<Path> sources;
+    private final OsUser user = OsUser.forServers();
     private final KafkaBroker broker;
     private final PostgresServer history = PostgresServer.running();
     private final Path home;
@@ -34,10 +39,11 @@ final class AdoptingInstallation implements AutoCloseable {
     private final int monitor = FreePort.next();
     private final List<Integer> agents = List.of(FreePort.next(), FreePort.next(), FreePort.next(), FreePort.next());
 
-    AdoptingInstallation(RepmgrCluster repmgr, KafkaBroker broker) {
-        this.repmgr = repmgr;
+    AdoptingInstallation(Path directory, IntFunction<Path> sources, KafkaBroker broker) {
+        this.directory = directory;
+        this.sources = sources;
         this.broker = broker;
-        this.home = repmgr.directory().resolve("pgbaton");
+        this.home = directory.resolve("pgbaton");
         // the servers' OS user may be unable to read the repository, and the AOT caches need the timestamps
         ExternalCommand.run(
                 TIMEOUT,
@@ -61,18 +67,18 @@ final class AdoptingInstallation implements AutoCloseable {
     }
 
     private void service(String name, String properties) throws IOException {
-        Path file = repmgr.directory().resolve(name + ".properties");
+        Path file = directory.resolve(name + ".properties");
         Files.writeString(file, properties);
         run(name, List.of(program("pgbaton-" + name), "-f", file.toString()));
     }
 
     Path agentConf(int node) {
-        return repmgr.directory().resolve("agent" + node + ".conf");
+        return directory.resolve("agent" + node + ".conf");
     }
 
     Result adopt(int node, String... options) {
         List<String> arguments =
-                new ArrayList<>(List.of("adopt", "-f", repmgr.conf(node).toString()));
+                new ArrayList<>(List.of("adopt", "-f", sources.apply(node).toString()));
         arguments.addAll(List.of("--output", agentConf(node).toString()));
         arguments.addAll(List.of(options));
         return pgbaton(arguments.toArray(String[]::new));
@@ -92,7 +98,14 @@ final class AdoptingInstallation implements AutoCloseable {
         command.addAll(List.of(arguments));
         command.addAll(List.of(
                 "--failover-url", "http://127.0.0.1:" + failover, "--monitor-url", "http://127.0.0.1:" + monitor));
-        return ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return ExternalCommand.tryToRun(TIMEOUT, user.command(command));
+    }
+
+    /// Runs a command whose arguments are separated by spaces, and returns its output.
+    String succeeds(String command) {
+        Result result = pgbaton(command.split(" ", -1));
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
     }
 
     /// Agents that share a host need separate state directories.
@@ -100,14 +113,22 @@ final class AdoptingInstallation implements AutoCloseable {
         Files.writeString(agentConf(node), "state_directory='" + state(node) + "'\n", StandardOpenOption.APPEND);
     }
 
+    String monitorUrl() {
+        return "http://127.0.0.1:" + monitor;
+    }
+
+    int agentPort(int node) {
+        return agents.get(node);
+    }
+
     Path state(int node) {
-        return repmgr.directory().resolve("state" + node);
+        return directory.resolve("state" + node);
     }
 
     Result tryToStartAgent(int node) {
         List<String> command = new ArrayList<>(environment());
         command.addAll(List.of(program("pgbaton-agent"), "-f", agentConf(node).toString()));
-        return ExternalCommand.tryToRun(TIMEOUT, repmgr.user().command(command));
+        return ExternalCommand.tryToRun(TIMEOUT, user.command(command));
     }
 
     ProcessId startAgent(int node) {
@@ -121,7 +142,7 @@ final class AdoptingInstallation implements AutoCloseable {
     private ProcessId run(String name, List<String> arguments) {
         List<String> command = new ArrayList<>(environment());
         command.addAll(arguments);
-        return new DaemonCommand(command, Map.of(), repmgr.directory().resolve(name + ".log")).start(repmgr.user());
+        return new DaemonCommand(command, Map.of(), directory.resolve(name + ".log")).start(user);
     }
 
     private static List<String> environment() {
@@ -141,7 +162,7 @@ final class AdoptingInstallation implements AutoCloseable {
         });
     }
 
-    /// The services and agents are killed when the [RepmgrCluster] is closed.
+    /// The services and agents are killed when the cluster is closed.
     @Override
     public void close() {
         history.close();

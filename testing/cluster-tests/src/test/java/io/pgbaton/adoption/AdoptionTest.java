@@ -38,7 +38,7 @@ class AdoptionTest {
     static void createCluster(KafkaBroker broker) throws IOException {
         repmgr = new RepmgrCluster();
         repmgr.create();
-        pgbaton = new AdoptingInstallation(repmgr, broker);
+        pgbaton = new AdoptingInstallation(repmgr.directory(), repmgr::conf, broker);
         startTimes = repmgr.startTimes(NODES);
     }
 

@@ -1,0 +1,187 @@
+package io.pgbaton.adoption;
+
+import static io.pgbaton.adoption.PatroniCluster.NODES;
+import static io.pgbaton.adoption.PatroniCluster.PASSWORD;
+import static io.pgbaton.adoption.PatroniCluster.TIMEOUT;
+import static io.pgbaton.adoption.PatroniCluster.awaitValue;
+import static io.pgbaton.adoption.PatroniCluster.eventually;
+import static io.pgbaton.adoption.PatroniCluster.query;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.fleet.kafka.KafkaBroker;
+import io.pgbaton.fleet.process.ExternalCommand;
+import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.Signal;
+import io.pgbaton.fleet.process.TestDirectories;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Follows docs/installation/migrating-from-patroni.md, with clients on an unchanged HAProxy.
+@Tag("patroni")
+class PatroniAdoptionTest {
+
+    private static final String SLOTS =
+            "SELECT string_agg(slot_name, ',' ORDER BY slot_name) FROM pg_replication_slots WHERE NOT temporary";
+    private static final String STREAMING =
+            "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'pg-%'";
+
+    private final KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
+    private final PatroniCluster patroni = new PatroniCluster();
+    private final AdoptingInstallation pgbaton = new AdoptingInstallation(patroni.directory, patroni::conf, broker);
+    private final List<ProcessId> guards = new ArrayList<>();
+
+    @AfterEach
+    void tearDown() {
+        patroni.close();
+        pgbaton.close();
+        broker.close();
+    }
+
+    @ParameterizedTest(name = "synchronous: {0}")
+    @ValueSource(booleans = {true, false})
+    void adoptsFailsOverAndHandsBack(boolean synchronous) throws Exception {
+        pgbaton.startServices();
+        patroni.create(synchronous);
+        ExternalCommand.run(TIMEOUT, List.of(pgbench(patroni.port(1), "-i -s 5")));
+        List<Long> postmasters = patroni.postmasters();
+        reportsAndPrepares();
+        Map<String, ProcessId> clients = new TreeMap<>();
+        for (String check : synchronous ? patroni.proxies.keySet() : Set.of("primary", "replica", "async")) {
+            clients.put(
+                    check,
+                    patroni.start(
+                            check,
+                            Map.of(),
+                            pgbench(
+                                    patroni.proxy(check),
+                                    "-n -c 2 -R 20 -T 1800" + (check.equals("primary") ? "" : " -S"))));
+        }
+        takesOver(synchronous);
+        // pgbench ends with its report when its timer's signal arrives.
+        clients.forEach((check, client) -> {
+            ExternalCommand.tryToRun(TIMEOUT, List.of("sh", "-c", "kill -s ALRM " + client.pid()));
+            await().atMost(TIMEOUT).until(() -> !client.isAlive());
+            assertThat(patroni.log(check))
+                    .content()
+                    .containsPattern("actually processed: [1-9]")
+                    .doesNotContain("error", "abort")
+                    .doesNotContainPattern("failed transactions: [1-9]");
+        });
+        assertThat(patroni.postmasters()).isEqualTo(postmasters);
+        if (synchronous) {
+            tagsMoveTheSynchronousStandby();
+        } else {
+            new ClientRouting(patroni, pgbaton).check();
+        }
+        handsBack(failsOver(), synchronous);
+    }
+
+    private String[] pgbench(int port, String options) {
+        return ("env PGPASSWORD=" + PASSWORD + " " + patroni.binaries.program("pgbench")
+                        + " -h 127.0.0.1 -U postgres -p " + port + " " + options + " postgres")
+                .split(" ", -1);
+    }
+
+    private void reportsAndPrepares() throws IOException {
+        assertThat(succeeded(pgbaton.adopt(2, "--dry-run")))
+                .contains(
+                        "node 2 (pg-2), a standby in a Patroni cluster of 3 nodes",
+                        "lease=30s",
+                        "permanent_slots=barman",
+                        "etcd3.hosts: Kafka replaces",
+                        "superuser.password: passfile")
+                .doesNotContain(PASSWORD, "streaming-secret", "unsupported");
+        assertThat(pgbaton.agentConf(2)).doesNotExist();
+        succeeded(pgbaton.prepare(2));
+        assertThat(succeeded(pgbaton.prepare(2))).contains("is up to date");
+        succeeded(pgbaton.adopt(2, "--undo"));
+        assertThat(patroni.directory).isDirectoryNotContaining("glob:**/agent2*");
+        for (int node : NODES) {
+            succeeded(pgbaton.prepare(node));
+            pgbaton.setStateDirectory(node);
+        }
+        assertThat(pgbaton.tryToStartAgent(1).output()).contains("Patroni (pid", "patronictl pause");
+    }
+
+    private void takesOver(boolean synchronous) throws SQLException {
+        String confirming =
+                "SELECT string_agg(application_name, ',') FROM pg_stat_replication WHERE sync_state <> 'async'";
+        String before = query(patroni.port(1), confirming);
+        patroni.patronictl("pause --wait");
+        NODES.forEach(node -> guards.add(pgbaton.startAgent(node)));
+        assertThat(pgbaton.adopt(3, "--finish").output()).contains("Patroni: running on pg-1, pg-2, pg-3");
+        NODES.forEach(patroni::stopPatroni);
+        assertThat(succeeded(pgbaton.adopt(3, "--finish"))).contains("orders is managed by pgbaton: 3 members");
+        awaitValue(patroni.port(1), SLOTS, "barman,repmgr_slot_2,repmgr_slot_3");
+        awaitValue(patroni.port(2), SLOTS, "barman");
+        awaitValue(patroni.port(3), SLOTS, "barman");
+        succeeded(pgbaton.adopt(1, "--finish"));
+        assertThat(run("cluster policy show orders")).containsPattern("lease +30s");
+        awaitValue(patroni.port(1), "SHOW synchronous_standby_names", synchronous ? "ANY 1 (\"" + before + "\")" : "");
+        eventually(() -> assertThat(run("cluster show orders")).doesNotContain("pending restart"));
+    }
+
+    private void tagsMoveTheSynchronousStandby() {
+        int first = patroni.status(2, "/sync") == 200 ? 2 : 3;
+        int second = 5 - first;
+        run("node tag --cluster orders --node-id " + first + " nosync=true");
+        patroni.awaitStatus(second, "/sync", 200);
+        patroni.awaitStatus(first, "/async", 200);
+        awaitValue(patroni.port(1), "SHOW synchronous_standby_names", "ANY 1 (\"pg-" + second + "\")");
+        run("node tag --cluster orders --node-id " + first + " --remove nosync");
+    }
+
+    private int failsOver() throws SQLException {
+        eventually(() -> run("cluster what-if orders"));
+        String count = "SELECT count(*) FROM pgbench_history";
+        String rows = query(patroni.port(1), count);
+        patroni.server(1).signalAll(Signal.KILL);
+        awaitValue(patroni.proxy("primary"), "SELECT inet_server_port() <> " + patroni.port(1), "t");
+        awaitValue(patroni.proxy("primary"), STREAMING, "2");
+        awaitValue(patroni.proxy("primary"), count, rows);
+        eventually(() -> run("cluster show orders"));
+        return patroni.status(2, "/primary") == 200 ? 2 : 3;
+    }
+
+    private void handsBack(int primary, boolean synchronous) {
+        List<Long> postmasters = patroni.postmasters();
+        run("cluster detach orders");
+        for (int node : List.of(primary, 5 - primary, 1)) {
+            eventually(() -> assertThat(pgbaton.state(node).resolve("detached")).isNotEmptyFile());
+            PatroniCluster.stop(guards.get(node - 1));
+            patroni.startPatroni(node);
+            patroni.awaitStatus(node, node == primary ? "/primary" : "/replica", 200);
+        }
+        patroni.patronictl("resume --wait");
+        awaitValue(patroni.port(primary), SLOTS, "barman,pg_1,pg_" + (5 - primary));
+        awaitValue(patroni.port(primary), STREAMING, "2");
+        awaitValue(
+                patroni.port(primary),
+                "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'",
+                synchronous ? "1" : "0");
+        awaitValue(
+                patroni.proxy("primary"),
+                "INSERT INTO pgbench_history (tid) VALUES (1) RETURNING inet_server_port()",
+                Integer.toString(patroni.port(primary)));
+        assertThat(patroni.postmasters()).isEqualTo(postmasters);
+    }
+
+    private String run(String command) {
+        return pgbaton.succeeds(command);
+    }
+
+    private static String succeeded(ExternalCommand.Result result) {
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
+    }
+}
