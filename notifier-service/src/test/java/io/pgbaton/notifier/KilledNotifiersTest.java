@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
@@ -48,6 +49,7 @@ class KilledNotifiersTest {
     private final String fleet = UniqueName.startingWith("k");
     private final Random random = new Random(20_261_123);
     private final ConcurrentLinkedQueue<String> accepted = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger attempts = new AtomicInteger();
     private final Map<String, Set<String>> ids = new ConcurrentHashMap<>();
 
     @TempDir
@@ -82,7 +84,7 @@ class KilledNotifiersTest {
             return ReceivingHook.Reply.of(400);
         }
         ids.computeIfAbsent(event, _ -> ConcurrentHashMap.newKeySet()).add(received.id());
-        if (Math.floorMod(received.id().hashCode() + accepted.size(), 50) == 0) {
+        if (attempts.incrementAndGet() % 50 == 0) {
             return ReceivingHook.Reply.of(503);
         }
         accepted.add(event);
