@@ -300,10 +300,13 @@ class EveryCommandTest {
     }
 
     @Test
-    void reinitializesRunningStandby() throws IOException, InterruptedException {
+    void restartsAndReinitializesStandbyDuringPause() throws IOException, InterruptedException {
         Path stray = Files.createFile(sandbox.dataDirectory(3).resolve("base").resolve("stray"));
 
+        succeeds("service pause --reason test");
+        succeeds("node service --action=restart --node-id 3");
         assertThat(succeeds("node reinit --node-id 3").output()).contains("node 3 is a standby of orders");
+        succeeds("service unpause");
 
         assertThat(stray).doesNotExist();
         awaitHealthy();
