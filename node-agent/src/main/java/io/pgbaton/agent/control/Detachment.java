@@ -76,6 +76,7 @@ final class Detachment {
     private void resetSettings() {
         try {
             if (!server.config().server().patroniMembers().isEmpty()) {
+                PatroniHandover.createSlots(server, cluster.decisions().log().view());
                 PatroniHandover.returnSettings(server);
             }
             server.postgres().reset("restart_after_crash");

@@ -42,6 +42,16 @@ public final class PatroniSlots {
                 .toList();
     }
 
+    /// Returns the slots on `self` that the standbys will use once Patroni manages them.
+    public static List<String> expected(ClusterView view, NodeId self, Set<String> members) {
+        return view.members().stream()
+                .filter(member -> view.primary().isPresent() && SlotPlan.streamsFrom(view, member, self))
+                .map(member -> member.profile().name())
+                .filter(members::contains)
+                .map(PatroniSlots::nameFor)
+                .toList();
+    }
+
     private static boolean mayStreamFrom(ClusterView view, String name, NodeId self) {
         return view.members().stream()
                 .filter(member -> member.profile().name().equals(name))

@@ -21,6 +21,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,12 +138,21 @@ public final class PermanentSlots {
         }
     }
 
-    /// Called when the node is detached. Copies that no agent advances would fill the disk.
+    /// Called when the node is detached. Copies that no agent advances would fill the disk, and so would the slots that
+    /// a former primary had for its standbys.
     public static void dropCopies(ServerContext server, ClusterView view) throws SQLException {
         try (Connection connection =
                 server.postgres().connect(server.config().timing().hang())) {
-            for (String name :
-                    PhysicalCopyPlan.wanted(view, server.config().node().id())) {
+            NodeId self = server.config().node().id();
+            List<SlotPlan.Slot> existing = list(connection).entrySet().stream()
+                    .map(slot ->
+                            new SlotPlan.Slot(slot.getKey(), slot.getValue().active()))
+                    .toList();
+            List<String> unneeded = new ArrayList<>(PhysicalCopyPlan.wanted(view, self));
+            if (server.config().server().replication().slots()) {
+                unneeded.addAll(SlotPlan.of(view, self, existing).drop());
+            }
+            for (String name : unneeded) {
                 SettingQuery.column(connection, DROP_COPY, name);
             }
         }

@@ -154,7 +154,7 @@ public final class ReplicationSlots implements Runnable {
                 List<String> obsolete = obsoleteSlots(decisions.log().view(), existing, status.attached());
                 executeForEach(connection, obsolete, DROP, "Dropped");
             }
-            if (status != null) {
+            if (status != null && !server.state().isDetached()) {
                 executeForEach(
                         connection,
                         PatroniSlots.obsolete(

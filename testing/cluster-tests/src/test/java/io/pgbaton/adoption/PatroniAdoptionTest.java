@@ -159,7 +159,12 @@ class PatroniAdoptionTest {
         for (int node : List.of(primary, 5 - primary, 1)) {
             eventually(() -> assertThat(pgbaton.state(node).resolve("detached")).isNotEmptyFile());
             PatroniCluster.stop(guards.get(node - 1));
+            awaitValue(
+                    patroni.port(node),
+                    SLOTS + (node == primary ? " AND restart_lsn IS NULL" : ""),
+                    node == primary ? "pg_1,pg_" + (5 - primary) : "null");
             patroni.startPatroni(node);
+
             patroni.awaitStatus(node, node == primary ? "/primary" : "/replica", 200);
         }
         patroni.patronictl("resume --wait");
