@@ -266,7 +266,10 @@ public final class Mutations {
                 has(Mutation.SITE_IGNORED) ? List.of() : state.secondSite(),
                 has(Mutation.FORMER_LEASE_IGNORED)
                         ? new PolicyOverrides(state.overrides().values(), null)
-                        : state.policy());
+                        : state.policy(),
+                state.access(),
+                state.drill(),
+                state.removedSystem());
         return new Decision.ViewChanged(
                 new ClusterView(
                         view.cluster(),
