@@ -12,6 +12,7 @@ import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
+import io.pgbaton.failover.decide.operation.TaskPlan;
 import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.request.PlannedSwitchover;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
@@ -221,7 +222,7 @@ public final class WhileSteady {
             Membership.update(situation, draft);
         }
         if (!draft.hasChange()) {
-            new SynchronousSet(situation, draft).update();
+            new SynchronousSet(situation, draft).update(TaskPlan.nextPrimary(situation));
         }
         if (!draft.hasChange()) {
             new LeaseTermsUpdate(situation).apply(draft);

@@ -54,20 +54,22 @@ public final class SynchronousSet {
 
     /// Updates the set while the primary is writable. A standby leaves the set when it stops being electable, which
     /// takes a sustained outage.
-    public void update() {
+    ///
+    /// @param successor the standby to which an operation is about to switch over
+    public void update(Optional<NodeId> successor) {
         if (!situation.of(situation.primary()).is(NodeCondition.WRITABLE) || awaitsInheritedStandbys()) {
             return;
         }
-        desired()
+        desired(successor)
                 .filter(next -> !next.equals(current.orElse(EMPTY)) || isBlockedByInheritedSet())
                 .ifPresent(this::change);
     }
 
-    private Optional<ClusterPolicy.Synchronous> desired() {
+    private Optional<ClusterPolicy.Synchronous> desired(Optional<NodeId> successor) {
         return switch (rule.mode()) {
             case OFF -> Optional.of(EMPTY);
-            case ON -> Optional.of(of(eligible()));
-            case STRICT -> strictSet(eligible());
+            case ON -> Optional.of(of(eligible(successor)));
+            case STRICT -> strictSet(eligible(successor));
         };
     }
 
@@ -111,18 +113,25 @@ public final class SynchronousSet {
         return situation.view().policy().overrides().selectsByPriority();
     }
 
-    private NavigableSet<NodeId> eligible() {
+    private NavigableSet<NodeId> eligible(Optional<NodeId> successor) {
         Stream<NodeId> nodes =
                 situation.view().members().stream().filter(this::isEligible).map(ClusterView.Member::node);
         if (selectsByPriority()) {
             nodes = nodes.sorted(Comparator.comparing(this::isLeaving)
+                            .thenComparing(node -> !successor.equals(Optional.of(node)))
                             .thenComparing(
                                     node -> -situation.view().tagsOf(node).syncPriority())
+                            .thenComparing(this::isManual)
                             .thenComparing(node -> !isSynchronous(node))
                             .thenComparing(Comparator.naturalOrder()))
                     .limit(rule.standbys());
         }
         return nodes.collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// As the only synchronous standby, such a node would prevent every automatic failover.
+    private boolean isManual(NodeId node) {
+        return !situation.view().member(node).orElseThrow().profile().election().automatic();
     }
 
     /// Without a quorum, commits block as soon as one synchronous standby stops.
@@ -188,7 +197,7 @@ public final class SynchronousSet {
         }
     }
 
-    private static boolean mayConfirm(Situation situation, ClusterView.Member member) {
+    public static boolean mayConfirm(Situation situation, ClusterView.Member member) {
         return member.electable()
                 && situation.view().tagsOf(member.node()).mayBeSynchronous()
                 && situation.synchronousRule().allows(situation.view(), situation.primary(), member.node())

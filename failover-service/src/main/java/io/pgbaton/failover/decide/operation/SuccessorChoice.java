@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.decide.request.RequestCheck;
 import io.pgbaton.failover.decide.request.SwitchoverCheck;
@@ -45,7 +46,7 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
         OperationAction action = checks.operation().action();
 
         return checks.servers()
-                .filter(node -> !view.isPrimary(node) && !view.isEvacuated(node))
+                .filter(node -> !view.isPrimary(node) && !view.isEvacuated(node) && !staysAsynchronous(node))
                 .filter(node -> view.isAtStandbySite(node) == (action instanceof OperationAction.SwitchSite))
                 .filter(node -> view.isAtStandbySite(node) || view.isPrimary(situation.upstreamOf(node)))
                 .map(checks::member)
@@ -57,6 +58,12 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
                         .thenComparing(SwitchoverCheck.preference(situation)))
                 .map(ClusterView.Member::node)
                 .toList();
+    }
+
+    /// An election chooses only a synchronous standby while there is one (rule F5).
+    boolean staysAsynchronous(NodeId node) {
+        return !situation.synchronousSets().isEmpty()
+                && !situation.view().tagsOf(node).mayBeSynchronous();
     }
 
     /// Returns the standby that the plan names. It may not be electable or synchronous yet.
@@ -92,12 +99,24 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
     }
 
     Optional<String> obstacle() {
+        Optional<NodeId> future = planned().filter(this::becomesSynchronousLater);
+        if (future.isPresent()) {
+            return obstacleInAdvance(future.get());
+        }
         return best().isPresent()
                 ? Optional.empty()
                 : planned()
                         .flatMap(node -> objection(node, false))
                         .or(this::whyNone)
                         .or(() -> Optional.of("no standby can take over from " + situation.primaryName()));
+    }
+
+    /// A selection by priority prefers the target only once the task has reached its switchover (rule P3).
+    private boolean becomesSynchronousLater(NodeId node) {
+        return situation.managed().overrides().selectsByPriority()
+                && TaskPlan.nextPrimary(situation).isEmpty()
+                && situation.synchronousSets().stream().anyMatch(set -> !set.has(node))
+                && SynchronousSet.mayConfirm(situation, checks.member(node));
     }
 
     /// An election consults every synchronous set that may be active, including one from before the last promotion.

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationStatus;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.operation.OperationTask.Stage;
 import io.pgbaton.contracts.operation.OperationTask.StepKind;
 import io.pgbaton.contracts.operation.OperationTask.TaskStep;
@@ -31,6 +32,21 @@ import java.util.stream.Stream;
 public record TaskPlan(Situation situation, Operation operation) {
 
     static final String NOTHING_TO_DO = "nothing to do";
+
+    /// Returns the target of the switchover that the cluster's task is about to begin.
+    public static Optional<NodeId> nextPrimary(Situation situation) {
+        OperationTask task = situation.managed().task();
+        if (task == null || task.work() == null || task.work().begun() != null) {
+            return Optional.empty();
+        }
+        TaskStep step = task.work().steps().getFirst();
+        return switch (step.kind()) {
+            case SWITCHOVER ->
+                new TaskPlan(situation, task.operation()).successors().planned();
+            case SWITCH_BACK -> Optional.of(step.node());
+            default -> Optional.empty();
+        };
+    }
 
     TaskReadiness checks() {
         return new TaskReadiness(situation, operation);
@@ -165,6 +181,9 @@ public record TaskPlan(Situation situation, Operation operation) {
                 || checks().member(primary).profile().election().priority() == 0) {
             return Optional.of(
                     situation.primaryName() + " is evacuated or has priority 0, so the drill could not switch back");
+        }
+        if (successors().staysAsynchronous(primary)) {
+            return Optional.of(situation.primaryName() + " has the tag nosync, so the drill could not switch back");
         }
         return checks().standbyProblem()
                 .or(() -> checks().servers()

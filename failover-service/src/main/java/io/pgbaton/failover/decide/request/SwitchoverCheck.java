@@ -97,6 +97,10 @@ public record SwitchoverCheck(Situation situation, Request.Switchover wish, bool
         if (to != null && situation.view().member(to).isEmpty()) {
             return refused("node " + to + " is not a member of this cluster");
         }
+        Optional<String> excluded = Optional.ofNullable(to).flatMap(this::exclusionByTags);
+        if (excluded.isPresent()) {
+            return refused(excluded.get());
+        }
         String target = to == null ? "the best standby" : situation.name(to);
         return new Feasibility.Possible(
                 List.of("switch over to " + target + " at " + at, "repeat the checks at that time"));
@@ -201,17 +205,34 @@ public record SwitchoverCheck(Situation situation, Request.Switchover wish, bool
 
     /// The election would resume the old primary after a needless outage (rule F5).
     private Optional<String> synchronousObjection(NodeId node) {
-        if (situation.synchronousSets().isEmpty()) {
-            return Optional.empty();
+        if (isAsynchronous(node)) {
+            return exclusionByTags(node)
+                    .or(() -> Optional.of(situation.name(node) + " is not a synchronous standby yet"));
         }
-        return situation
+        return situation.synchronousSets().isEmpty()
+                ? Optional.empty()
+                : new PromotionCheck(situation, node).missingQuorum();
+    }
+
+    private boolean isAsynchronous(NodeId node) {
+        return !situation.synchronousSets().isEmpty()
+                && situation
                         .view()
                         .policy()
                         .commitsWaitFor()
                         .filter(set -> set.has(node))
-                        .isEmpty()
-                ? Optional.of(situation.name(node) + " is not a synchronous standby yet")
-                : new PromotionCheck(situation, node).missingQuorum();
+                        .isEmpty();
+    }
+
+    /// Returns why waiting would not make a standby synchronous.
+    private Optional<String> exclusionByTags(NodeId node) {
+        boolean nosync = !situation.view().tagsOf(node).mayBeSynchronous();
+        return isAsynchronous(node)
+                        && !situation.view().isPrimary(node)
+                        && (nosync || situation.managed().overrides().selectsByPriority())
+                ? Optional.of(situation.name(node) + " is not a synchronous standby; use `pgbaton node tag` to "
+                        + (nosync ? "set nosync=false" : "give it the highest sync_priority"))
+                : Optional.empty();
     }
 
     private Feasibility possible(String target, List<NodeId> candidates) {

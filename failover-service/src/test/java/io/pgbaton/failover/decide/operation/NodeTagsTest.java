@@ -7,12 +7,17 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.text.NodeTags;
 import io.pgbaton.failover.script.World;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeTagsTest {
 
@@ -20,6 +25,11 @@ class NodeTagsTest {
 
     private final ScriptedFleet fleet = new ScriptedFleet(1, 3);
     private final World world = fleet.first();
+
+    @BeforeEach
+    void enableInspections() {
+        world.agents.values().forEach(agent -> agent.inspects = true);
+    }
 
     private void policy(String mode, String selection) {
         fleet.complete(new OperationAction.SetPolicy(
@@ -66,6 +76,33 @@ class NodeTagsTest {
     }
 
     @Test
+    void priorityReplacesStoppedOrManualStandby() {
+        policy("on", "priority");
+        world.get(2).silent = true;
+        fleet.run(10);
+        world.get(2).silent = false;
+        fleet.run(20);
+        assertThat(set()).containsExactly(3);
+
+        world.get(3).election(100, "default", false);
+        fleet.run(5);
+        assertThat(set()).containsExactly(2);
+    }
+
+    @Test
+    void numberOfSynchronousStandbysFollowsPolicy() {
+        policy("on", "priority");
+        for (int count : List.of(2, 1)) {
+            fleet.complete(
+                    new OperationAction.SetPolicy(Map.of("synchronous_standbys", Integer.toString(count)), List.of()));
+            fleet.run(5);
+            assertThat(set()).hasSize(count);
+            assertThat(world.view().policy().commitsWaitFor().orElseThrow().required())
+                    .isEqualTo(count);
+        }
+    }
+
+    @Test
     void asynchronousStandbyReplacesThePromotedOne() {
         policy("on", "priority");
         world.get(1).crash();
@@ -74,12 +111,69 @@ class NodeTagsTest {
     }
 
     @Test
-    void switchoverToAsynchronousStandbySucceedsOrLeavesPrimaryRunning() {
+    void switchoverToAsynchronousStandbyNamesTheTagToChange() {
         policy("on", "priority");
-        world.submit(new Request.Switchover(new NodeId(3)));
-        fleet.run(30);
-        assertThat(world.isSteady(3) || world.logged(Decision.Fence.class).isEmpty())
-                .isTrue();
+        NodeId third = new NodeId(3);
+        Request.Switchover now = new Request.Switchover(third);
+        Request.Switchover later =
+                new Request.Switchover(third, false, world.now().plusSeconds(3_600));
+        assertThat(List.of(now, later))
+                .allSatisfy(wish -> assertThat(world.check(wish)).asString().contains("sync_priority"));
+
+        tag(3, "nosync=true");
+        assertThat(List.of(now, later))
+                .allSatisfy(wish -> assertThat(world.check(wish)).asString().contains("nosync"));
+
+        tag(3, "nosync=false, sync_priority=2");
+        world.submit(now);
+        fleet.until(() -> world.isSteady(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "on, priority, 3, sync_priority=2",
+        "strict, priority, 3, sync_priority=2",
+        "on, priority, 2, nosync=true",
+        "on, quorum, 2, nosync=true"
+    })
+    void operationsSwitchOverAlthoughFirstChoiceIsAsynchronous(String mode, String selection, int node, String tags) {
+        policy(mode, selection);
+        tag(node, tags);
+
+        fleet.complete(new OperationAction.Drill());
+        fleet.run(10);
+        assertThat(world.isSteady(1)).isTrue();
+        assertThat(set()).containsExactly(3);
+
+        fleet.complete(new OperationAction.Evacuate(new Place("east", null)));
+        assertThat(world.isSteady(1)).isFalse();
+        fleet.complete(new OperationAction.Restore(null));
+        Optional<NodeId> before = world.view().primary();
+        fleet.complete(new OperationAction.Restart(null));
+        assertThat(world.view().primary()).isNotEqualTo(before);
+    }
+
+    @Test
+    void siteSwitchMakesItsTargetSynchronous() {
+        policy("on", "priority");
+        world.get(3).election(100, "west", true);
+        fleet.complete(new OperationAction.DefineSite(List.of("west")));
+
+        fleet.complete(new OperationAction.SwitchSite("west"));
+
+        assertThat(world.isSteady(3)).isTrue();
+    }
+
+    @Test
+    void refusesDrillThatCouldNotReturn() {
+        policy("on", "quorum");
+        tag(1, "nosync=true");
+
+        fleet.start(new OperationAction.Drill(), 1);
+        fleet.reach(OperationControl.Status.FAILED);
+
+        assertThat(fleet.status().problem()).contains("n1 has the tag nosync");
+        assertThat(world.logged(Decision.Fence.class)).isEmpty();
     }
 
     @Test

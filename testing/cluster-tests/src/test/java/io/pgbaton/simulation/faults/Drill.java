@@ -356,6 +356,7 @@ public enum Drill {
     NO_STANDBY_IS_FIT((cluster, _) -> new FitnessDrills(cluster).noStandbyIsFit()),
     DAMAGED_BEFORE_SWITCHOVER((cluster, _) -> new FitnessDrills(cluster).damagedBeforeSwitchover()),
     DRILL_ACROSS_TAKEOVERS((cluster, _) -> new OperationDrills(cluster).drillAcrossTakeovers()),
+    DRILL_WITH_PRIORITIES((cluster, _) -> new OperationDrills(cluster).drillWithPriorities()),
     CLUSTER_DETACHED((cluster, _) -> new AvailabilityDrills(cluster).detached());
 
     private final BiConsumer<SimulatedCluster, SeededRandom> scenario;

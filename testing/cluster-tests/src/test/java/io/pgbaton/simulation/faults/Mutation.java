@@ -189,6 +189,8 @@ public enum Mutation {
     STALE_FACTS,
     /// F7a: a node is promoted although its `pre_promote_command` failed.
     HOOK_IGNORED,
+    /// P3: the synchronous set does not change for the target of an operation's switchover.
+    TARGET_STAYS_ASYNCHRONOUS,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -78,6 +78,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.FITNESS_IGNORED), Optional.of(Drill.NO_STANDBY_IS_FIT), 20),
             new MutationCase(Set.of(Mutation.HOOK_IGNORED), Optional.of(Drill.PRE_PROMOTE_FAILS), 5),
             new MutationCase(Set.of(Mutation.QUORUM_UNPROVEN), Optional.of(Drill.LOST_AFTER_PRIORITY_CHANGE), 50),
+            new MutationCase(Set.of(Mutation.TARGET_STAYS_ASYNCHRONOUS), Optional.of(Drill.DRILL_WITH_PRIORITIES), 20),
             new MutationCase(Set.of(Mutation.STALE_FACTS), Optional.of(Drill.DAMAGED_BEFORE_SWITCHOVER), 20),
             new MutationCase(Set.of(Mutation.SITE_IGNORED), Optional.of(Drill.SITE_LOST), 10),
             new MutationCase(Set.of(Mutation.STOP_ASSUMED), Optional.of(Drill.SITE_CUT_OFF), 10),

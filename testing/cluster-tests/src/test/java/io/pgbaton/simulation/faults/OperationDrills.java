@@ -88,6 +88,14 @@ final class OperationDrills {
         }
     }
 
+    /// Neither target is synchronous until the drill prefers it (rule P3).
+    void drillWithPriorities() {
+        complete(new OperationAction.SetPolicy(Map.of("synchronous_selection", "priority"), List.of()));
+        cluster.submit(new Request.TagNode(west.getLast().node(), Map.of("sync_priority", "2"), List.of()));
+        run(8_000, 10_000);
+        drillAcrossTakeovers();
+    }
+
     void drillAcrossTakeovers() {
         cluster.hosts().forEach(host -> host.disk().cleanShutdownPercent = 100);
         Status status = withFaults(new OperationAction.Drill(), Set.of(Fault.SERVICE_KILLED), 50);

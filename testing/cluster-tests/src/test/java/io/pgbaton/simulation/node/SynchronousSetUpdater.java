@@ -30,7 +30,10 @@ final class SynchronousSetUpdater {
         if (wanted.isEmpty() || wanted.get().equals(active)) {
             return true;
         }
-        if (!server.isUp() || !server.program().isRunning()) {
+        if (!server.isUp()
+                || !server.program().isRunning()
+                || (mutations.has(Mutation.TARGET_STAYS_ASYNCHRONOUS)
+                        && view.policy().managedState().hasWork())) {
             return false;
         }
         configure(wanted.get());
