@@ -90,11 +90,11 @@ public record MonitoredNode(
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::unconfirmed);
     }
 
-    /// Returns the server's vitals, which are reported while the server responds.
     public Optional<AgentReport.StandbyClusterRole> standbyClusterRole() {
         return Optional.ofNullable(description).map(NodeDescribed::agent).map(AgentReport::standbyCluster);
     }
 
+    /// Returns the server's vitals, which are reported while the server responds.
     public Optional<ServerVitals> vitals() {
         return Optional.ofNullable(description).map(NodeDescribed::readiness).map(Readiness::vitals);
     }
