@@ -75,10 +75,7 @@ final class Detachment {
 
     private void resetSettings() {
         try {
-            if (!server.config().server().patroniMembers().isEmpty()) {
-                PatroniHandover.createSlots(server, cluster.decisions().log().view());
-                PatroniHandover.returnSettings(server);
-            }
+
             server.postgres().reset("restart_after_crash");
             if (server.observer().last().runsAs(Role.STANDBY)) {
                 PermanentSlots.dropCopies(server, cluster.decisions().log().view());
@@ -88,6 +85,11 @@ final class Detachment {
                         .keySet()) {
                     server.postgres().reset(name);
                 }
+            }
+            // This goes last, because postgresql.conf may be read-only.
+            if (!server.config().server().patroniMembers().isEmpty()) {
+                PatroniHandover.createSlots(server, cluster.decisions().log().view());
+                PatroniHandover.returnSettings(server);
             }
         } catch (IOException | SQLException e) {
             LOG.warn("Failed to remove pgbaton's settings from postgresql.auto.conf: {}", ServerContext.oneLine(e));
