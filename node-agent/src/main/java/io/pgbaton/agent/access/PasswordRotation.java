@@ -50,6 +50,10 @@ public record PasswordRotation(ServerContext server, PeerHttp peers, ClusterView
         AgentConfig config = server.config();
         Path passfile = sessions().passfileFor(config.node().conninfo());
         ServerStatus status = server.observer().last().status();
+        if (!config.server().patroniMembers().isEmpty()) {
+            return Optional.of(
+                    "other clients may share the roles taken over from Patroni; set conninfo and replication_user to roles for the agents only, and remove patroni_members from agent.conf");
+        }
         if (config.local().credentials().isEmpty()) {
             return Optional.of("a password is sent only over TLS; create credentials with `pgbaton node enrol`");
         }
