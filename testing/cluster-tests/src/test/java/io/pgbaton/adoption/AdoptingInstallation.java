@@ -27,7 +27,7 @@ import java.util.function.IntFunction;
 /// An unpacked distribution on the single host of a cluster. It runs two services and one agent per node.
 final class AdoptingInstallation implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Path directory;
     private final IntFunction<Path> sources;

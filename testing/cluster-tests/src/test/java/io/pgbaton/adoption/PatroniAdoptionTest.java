@@ -15,14 +15,18 @@ import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,14 +53,37 @@ class PatroniAdoptionTest {
 
     @ParameterizedTest(name = "synchronous: {0}")
     @ValueSource(booleans = {true, false})
-    void adoptsFailsOverAndHandsBack(boolean synchronous) throws Exception {
+    void adoptsFailsOverAndHandsBack(boolean synchronous) throws Throwable {
         pgbaton.startServices();
         patroni.create(synchronous);
         ExternalCommand.run(TIMEOUT, List.of(pgbench(patroni.port(1), "-i -s 5")));
         List<Long> postmasters = patroni.postmasters();
         reportsAndPrepares();
+        if (!synchronous) {
+            returnsBeforeRegistration();
+        }
+        withClients(
+                synchronous ? patroni.proxies.keySet() : Set.of("primary", "replica", "async"),
+                () -> takesOver(synchronous));
+        assertThat(patroni.postmasters()).isEqualTo(postmasters);
+        if (synchronous) {
+            tagsMoveTheSynchronousStandby();
+        } else {
+            new ClientRouting(patroni, pgbaton).check();
+        }
+        failsOver();
+        if (synchronous) {
+            restartsForParameter();
+        }
+        withClients(Set.of("primary", "replica"), () -> handsBack(synchronous));
+    }
+
+    /// Requires that no transaction through HAProxy fails during `work`.
+    private void withClients(Set<String> checks, Executable work) throws Throwable {
         Map<String, ProcessId> clients = new TreeMap<>();
-        for (String check : synchronous ? patroni.proxies.keySet() : Set.of("primary", "replica", "async")) {
+        for (String check : checks) {
+            Files.deleteIfExists(patroni.log(check));
+            patroni.awaitRouting(check);
             clients.put(
                     check,
                     patroni.start(
@@ -66,7 +93,7 @@ class PatroniAdoptionTest {
                                     patroni.proxy(check),
                                     "-n -c 2 -R 20 -T 1800" + (check.equals("primary") ? "" : " -S"))));
         }
-        takesOver(synchronous);
+        work.execute();
         // pgbench ends with its report when its timer's signal arrives.
         clients.forEach((check, client) -> {
             ExternalCommand.tryToRun(TIMEOUT, List.of("sh", "-c", "kill -s ALRM " + client.pid()));
@@ -77,13 +104,6 @@ class PatroniAdoptionTest {
                     .doesNotContain("error", "abort")
                     .doesNotContainPattern("failed transactions: [1-9]");
         });
-        assertThat(patroni.postmasters()).isEqualTo(postmasters);
-        if (synchronous) {
-            tagsMoveTheSynchronousStandby();
-        } else {
-            new ClientRouting(patroni, pgbaton).check();
-        }
-        handsBack(failsOver(), synchronous);
     }
 
     private String[] pgbench(int port, String options) {
@@ -113,6 +133,24 @@ class PatroniAdoptionTest {
         assertThat(pgbaton.tryToStartAgent(1).output()).contains("Patroni (pid", "patronictl pause");
     }
 
+    private void returnsBeforeRegistration() throws IOException {
+        Path signal = patroni.directory.resolve("n1/standby.signal");
+        patroni.patronictl("pause --wait");
+        ProcessId guard = pgbaton.startAgent(1);
+        patroni.stopPatroni(1);
+        eventually(() -> assertThat(signal).exists());
+
+        PatroniCluster.stop(guard);
+        run("adopt --undo --output " + pgbaton.agentConf(1));
+        assertThat(signal).doesNotExist();
+        patroni.startPatroni(1);
+        patroni.awaitStatus(1, "/primary", 200);
+        patroni.patronictl("resume --wait");
+
+        succeeded(pgbaton.prepare(1));
+        pgbaton.setStateDirectory(1);
+    }
+
     private void takesOver(boolean synchronous) throws SQLException {
         String confirming =
                 "SELECT string_agg(application_name, ',') FROM pg_stat_replication WHERE sync_state <> 'async'";
@@ -126,6 +164,9 @@ class PatroniAdoptionTest {
         awaitValue(patroni.port(2), SLOTS, "barman");
         awaitValue(patroni.port(3), SLOTS, "barman");
         succeeded(pgbaton.adopt(1, "--finish"));
+        assertThat(pgbaton.pgbaton("cluster", "rotate-password", "orders", "--dry-run")
+                        .output())
+                .contains("roles taken over from Patroni");
         assertThat(run("cluster policy show orders")).containsPattern("lease +30s");
         awaitValue(patroni.port(1), "SHOW synchronous_standby_names", synchronous ? "ANY 1 (\"" + before + "\")" : "");
         eventually(() -> assertThat(run("cluster show orders")).doesNotContain("pending restart"));
@@ -141,7 +182,7 @@ class PatroniAdoptionTest {
         run("node tag --cluster orders --node-id " + first + " --remove nosync");
     }
 
-    private int failsOver() throws SQLException {
+    private void failsOver() throws SQLException {
         eventually(() -> run("cluster what-if orders"));
         String count = "SELECT count(*) FROM pgbench_history";
         String rows = query(patroni.port(1), count);
@@ -150,25 +191,42 @@ class PatroniAdoptionTest {
         awaitValue(patroni.proxy("primary"), STREAMING, "2");
         awaitValue(patroni.proxy("primary"), count, rows);
         eventually(() -> run("cluster show orders"));
-        return patroni.status(2, "/primary") == 200 ? 2 : 3;
     }
 
-    private void handsBack(int primary, boolean synchronous) {
+    /// Patroni put `max_connections` on the command line of the servers that it started.
+    private void restartsForParameter() {
+        run("cluster config set orders max_connections=110");
+        NODES.forEach(node -> eventually(() -> assertThat(
+                        PatroniCluster.get(pgbaton.agentPort(node), "/patroni").body())
+                .contains("\"pending_restart\":true", "\"rack\":\"r" + node)));
+        run("cluster restart orders --pending");
+        NODES.forEach(node -> awaitValue(patroni.port(node), "SHOW max_connections", "110"));
+        eventually(() -> assertThat(run("cluster show orders")).doesNotContain("pending restart"));
+    }
+
+    private void handsBack(boolean synchronous) throws IOException {
+        List<Integer> order = NODES.stream()
+                .sorted(Comparator.comparing(node -> patroni.status(node, "/primary")))
+                .toList();
+        int primary = order.getFirst();
+        String memberSlots = "pg_" + order.get(1) + ",pg_" + order.get(2);
         List<Long> postmasters = patroni.postmasters();
         run("cluster detach orders");
-        for (int node : List.of(primary, 5 - primary, 1)) {
+        patroni.setHealthChecks("disable");
+        for (int node : order) {
             eventually(() -> assertThat(pgbaton.state(node).resolve("detached")).isNotEmptyFile());
             PatroniCluster.stop(guards.get(node - 1));
             awaitValue(
                     patroni.port(node),
                     SLOTS + (node == primary ? " AND restart_lsn IS NULL" : ""),
-                    node == primary ? "pg_1,pg_" + (5 - primary) : "null");
+                    node == primary ? memberSlots : "null");
             patroni.startPatroni(node);
 
             patroni.awaitStatus(node, node == primary ? "/primary" : "/replica", 200);
         }
+        patroni.setHealthChecks("enable");
         patroni.patronictl("resume --wait");
-        awaitValue(patroni.port(primary), SLOTS, "barman,pg_1,pg_" + (5 - primary));
+        awaitValue(patroni.port(primary), SLOTS, "barman," + memberSlots);
         awaitValue(patroni.port(primary), STREAMING, "2");
         awaitValue(
                 patroni.port(primary),

@@ -13,10 +13,13 @@ import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -48,6 +51,7 @@ final class PatroniCluster implements AutoCloseable {
 
     private final OsUser user = OsUser.forServers();
     private final int etcd = FreePort.next();
+    private final int runtimeApi = FreePort.next();
     private final List<Integer> ports = Stream.generate(FreePort::next).limit(6).toList();
     private final Map<Integer, ProcessId> patronis = new HashMap<>();
 
@@ -122,7 +126,8 @@ final class PatroniCluster implements AutoCloseable {
     /// Three failed checks within two seconds close all sessions of a server.
     private String haproxy() {
         StringBuilder text = new StringBuilder(
-                "global\n maxconn 200\ndefaults\n mode tcp\n timeout connect 4s\n timeout check 5s\n timeout client 30m\n timeout server 30m\n");
+                "global\n stats socket 127.0.0.1:" + runtimeApi
+                        + " level admin\n maxconn 200\ndefaults\n mode tcp\n timeout connect 4s\n timeout check 5s\n timeout client 30m\n timeout server 30m\n");
         proxies.forEach((check, port) -> {
             text.append(
                     "listen " + check + "\n bind 127.0.0.1:" + port + "\n option httpchk OPTIONS /" + check
@@ -131,6 +136,30 @@ final class PatroniCluster implements AutoCloseable {
                     " server pg-" + node + " 127.0.0.1:" + port(node) + " check port " + apiPort(node) + "\n"));
         });
         return text.toString();
+    }
+
+    /// `action` is `enable` or `disable`.
+    void setHealthChecks(String action) throws IOException {
+        for (String check : proxies.keySet()) {
+            for (int node : NODES) {
+                assertThat(commandHaproxy(action + " health " + check + "/pg-" + node))
+                        .isBlank();
+            }
+        }
+    }
+
+    /// Waits until HAProxy's state of each server matches that server's response.
+    void awaitRouting(String check) {
+        NODES.forEach(node -> eventually(() -> assertThat(commandHaproxy("show stat"))
+                .containsPattern("(?m)^" + check + ",pg-" + node + ",.*,"
+                        + (status(node, "/" + check) == 200 ? "UP" : "DOWN") + ",")));
+    }
+
+    private String commandHaproxy(String command) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), runtimeApi)) {
+            socket.getOutputStream().write((command + "\n").getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
     }
 
     void startPatroni(int node) {
