@@ -11,6 +11,7 @@ import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -80,16 +81,26 @@ class PermanentSlotsTest {
     }
 
     @Test
-    void copiesAdvanceDuringKafkaOutage() {
+    void physicalAndLogicalCopiesAdvanceDuringKafkaOutage() throws IOException, SQLException {
         try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
-                TestCluster cluster = new TestCluster(broker)) {
-            cluster.policy = policy(Map.of("permanent_slots", "barman"));
-            TestNode primary = cluster.primary(1);
-            TestNode standby = cluster.standby(2);
-            standby.awaitValue(SLOTS, "barman");
+                PublishingCluster nodes = new PublishingCluster(broker, 16)) {
+            nodes.cluster.policy = policy(Map.of("permanent_slots", "barman", "copy_member_slots", "on"));
+            nodes.start();
+            List<TestNode> standbys = List.of(nodes.node(2), nodes.node(3));
+            standbys.forEach(nodes::awaitCopyOn);
+
             broker.kill();
-            receive(primary, primary.createDirectory("received"));
-            awaitCopy(primary, standby, "barman");
+            nodes.subscriber.awaitNewRows();
+            TestNode primary = nodes.primary();
+            String end = primary.server.query(
+                    "SELECT end_lsn FROM pg_replication_slot_advance('barman', pg_current_wal_flush_lsn())");
+
+            for (TestNode standby : standbys) {
+                standby.awaitValue(
+                        "SELECT string_agg(slot_name, ',' ORDER BY slot_name) FROM pg_replication_slots WHERE NOT temporary AND coalesce(confirmed_flush_lsn, restart_lsn) >= '"
+                                + end + "'",
+                        "barman,orders,repmgr_slot_" + (5 - standby.id.value()));
+            }
         }
     }
 

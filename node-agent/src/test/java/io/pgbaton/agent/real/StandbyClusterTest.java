@@ -12,6 +12,8 @@ import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +90,38 @@ class StandbyClusterTest {
         old.configure("external_primary = '" + node.server.conninfo() + "'");
         old.startAgent();
         old.awaitValue(ROWS, "2");
+    }
+
+    @Test
+    void backupAndArchiveBecomeNewCluster(TestCluster cluster, TestCluster origin) throws IOException {
+        TestNode source = origin.node(1);
+        TestArchive archive = TestArchive.nextTo(source.server);
+        source.server.initdb(archive.settings());
+        origin.firstPrimary(source);
+        TestNode node = cluster.node(1, "external_restore_command = 'cp " + archive.file("%f") + " %p'");
+        source.server.run(
+                "pg_basebackup",
+                "-d",
+                source.server.conninfo(),
+                "-D",
+                node.server.dataDirectory().toString(),
+                "--checkpoint=fast",
+                "--wal-method=none");
+        Files.writeString(
+                node.server.dataDirectory().resolve("postgresql.auto.conf"),
+                "archive_mode = off\nport = " + node.server.port() + "\n",
+                StandardOpenOption.APPEND);
+        source.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+        source.writeSegment();
+
+        node.startAgent();
+        node.awaitValue(ROWS, "1");
+        cluster.await(1, beat -> beat.servesAs(Role.STANDBY));
+        register(cluster, node);
+        node.server.execute("INSERT INTO t VALUES (2)");
+
+        assertThat(node.server.query(ROWS)).isEqualTo("2");
+        assertThat(source.server.query(ROWS)).isEqualTo("1");
     }
 
     private static void register(TestCluster cluster, TestNode node) {

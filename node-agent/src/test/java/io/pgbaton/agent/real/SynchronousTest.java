@@ -84,6 +84,27 @@ class SynchronousTest {
         assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
     }
 
+    @Test
+    void quorumCommitsWithoutStandbyWhoseReplayIsStuck(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode stuck = cluster.standby(2);
+        List<NodeId> standbys = List.of(stuck.id, cluster.standby(3).id);
+        cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(2, standbys));
+        cluster.change(1, 1, new Phase.Steady());
+        cluster.await(1, beat -> beat.standing().view() == cluster.version());
+        assertThat(first.server.query(NAMES)).startsWith("ANY 2 ");
+        stuck.server.execute("SELECT pg_wal_replay_pause()");
+        CompletableFuture<Void> commit = CompletableFuture.runAsync(
+                () -> first.server.execute("SET synchronous_commit = remote_apply; CREATE TABLE t ()"));
+        first.awaitValue("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'", "1");
+
+        cluster.policy = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, standbys));
+        cluster.change(1, 1, new Phase.Steady());
+
+        assertThat(commit).succeedsWithin(Duration.ofSeconds(60));
+        assertThat(stuck.server.query("SELECT to_regclass('t') IS NULL")).isEqualTo("t");
+    }
+
     private static void revertsManualChanges(TestCluster cluster, TestNode primary) {
         String managed = primary.server.query(NAMES);
         for (String manual : List.of("", "*")) {

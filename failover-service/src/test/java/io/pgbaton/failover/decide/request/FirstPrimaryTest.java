@@ -61,4 +61,17 @@ class FirstPrimaryTest {
         world.run(Duration.ofSeconds(2));
         assertThat(world.check(new Request.RegisterPrimary(FIRST))).asString().contains("Patroni is running on n2");
     }
+
+    @Test
+    void singlePrimaryIsNotReplacedByNodeThatNeverStreamed() {
+        World single = World.ofNodes(1, World.RULES.options());
+        assertThat(single.check(new Request.Switchover(null))).asString().contains("has no standby");
+
+        single.get(1).silent = true;
+        single.agent(2);
+        single.run(Duration.ofMinutes(2));
+
+        assertThat(single.logged(Decision.Promote.class))
+                .allMatch(command -> command.node().equals(FIRST));
+    }
 }
