@@ -3,6 +3,7 @@ package io.pgbaton.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Report;
@@ -21,10 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredRecordsTest {
 
     private static final Map<String, Class<?>> TYPES = Map.of(
-            "report", Report.class, "decision", Decision.class, "request", Request.class, "event", ClusterEvent.class);
+            "report", Report.class,
+            "decision", Decision.class,
+            "view", ClusterView.class,
+            "request", Request.class,
+            "event", ClusterEvent.class);
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 4})
     void everyStoredValueSurvivesReading(int format) throws IOException {
         assertThat(Files.readAllLines(Path.of("src/test/resources/stored/records-" + format + ".txt")))
                 .hasSizeGreaterThan(30)

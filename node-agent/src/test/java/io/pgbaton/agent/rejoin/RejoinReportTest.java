@@ -7,6 +7,7 @@ import io.pgbaton.agent.decide.RejoinRecord.Method;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
 import io.pgbaton.agent.decide.TimelineHistory.Divergence;
 import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.state.StoredStateTest;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
@@ -88,6 +89,15 @@ class RejoinReportTest {
         assertThat(onlyEvent().details())
                 .contains("rewound: discarded 100 bytes of timeline 1", "5 committed transactions");
         assertThat(state).isEmptyDirectory();
+    }
+
+    @Test
+    void reportsRewindThatFormat4Stored() throws IOException {
+        Files.copy(StoredStateTest.FORMAT_4.resolve("rejoin"), state.resolve("rejoin"));
+
+        restarted().healthy(STANDBY);
+
+        assertThat(onlyEvent().details()).contains("rewound", "of timeline 6", "0/402A680", "1 committed transaction");
     }
 
     @Test
