@@ -109,6 +109,9 @@ run_java() {
     esac
     # The default mechanism starts programs through a helper on disk, which refuses this JVM after a Java update.
     case $part in agent | notifier) set -- -Djdk.lang.Process.launchMechanism=FORK "$@" ;; esac
+    # Java 25 runs a cache's machine code on any CPU, and crashes if that CPU lacks an instruction. These options keep
+    # machine code out of a new cache, and ignore it in a cache that was built without them.
+    set -- -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching "$@"
     if [ -n "${PGBATON_AOT_OUTPUT:-}" ]; then
         set -- -XX:AOTCacheOutput="$PGBATON_AOT_OUTPUT" -Xlog:aot*=off -Xlog:cds*=off "$@"
     elif [ -r "$home/lib/$part/$part.aot" ]; then

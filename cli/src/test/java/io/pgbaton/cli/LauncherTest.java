@@ -204,6 +204,20 @@ class LauncherTest {
     }
 
     @Test
+    void neitherStoresNorLoadsMachineCodeInAotCaches() throws Exception {
+        String java = java("25");
+        Files.createFile(home.resolve("lib/cli/cli.aot"));
+
+        Result training = run(Map.of("JAVA_HOME", java, "PGBATON_AOT_OUTPUT", "new.aot"), "pgbaton");
+        Result use = run(Map.of("JAVA_HOME", java), "pgbaton");
+
+        assertThat(List.of(training, use))
+                .allSatisfy(result -> assertThat(result.out().lines())
+                        .containsSubsequence(
+                                "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
+    }
+
+    @Test
     void prefersJavaOnPathOverOutdatedJavaHome() throws Exception {
         String onPath = java("26-ea");
 
