@@ -266,6 +266,15 @@ services:
     # init.sh retries until the services respond.
     depends_on: [failover, monitor]
 
+  # Makes `docker compose up -d` wait until `init` has created the clusters.
+  ready:
+    image: pgbaton-service
+    command: ["true"]
+    restart: "no"
+    depends_on:
+      init:
+        condition: service_completed_successfully
+
   mail:
     image: axllent/mailpit:v1.27
     restart: unless-stopped

@@ -28,15 +28,11 @@ COPY distribution/target/pgbaton-* /distribution/
 # start delays a failover or an operator have one.
 FROM ${PROGRAMS} AS programs
 COPY distribution/src/packages /packaging
-RUN /packaging/stage /distribution "$JAVA_HOME" /staged \
-    && mv /staged/pgbaton/opt/pgbaton /opt \
-    && /opt/pgbaton/bin/pgbaton-aot cli
+RUN /packaging/stage /distribution "$JAVA_HOME" /staged "$(date -u +%FT%TZ)" \
+    && mv /staged/pgbaton/opt/pgbaton /opt
 
 FROM programs AS service-programs
-RUN cp -a /staged/pgbaton-server/opt/pgbaton /opt && /opt/pgbaton/bin/pgbaton-aot failover
-
-FROM programs AS agent-programs
-RUN /opt/pgbaton/bin/pgbaton-aot agent
+RUN cp -a /staged/pgbaton-server/opt/pgbaton /opt && rm /opt/pgbaton/lib/agent/agent.aot
 
 FROM base AS service
 RUN useradd --system --create-home pgbaton && install -d -o pgbaton -m 0700 /security
@@ -58,7 +54,7 @@ RUN groupadd --system --gid 971 postgres \
     && ln -s /usr/lib/postgresql/*/bin /usr/lib/postgresql/bin \
     && install -d -o postgres -g postgres -m 0700 /var/lib/postgresql \
     && install -d -o postgres -g postgres /var/run/postgresql
-COPY --from=agent-programs /opt/pgbaton /opt/pgbaton
+COPY --from=programs /opt/pgbaton /opt/pgbaton
 COPY docker/agent.sh /usr/local/bin/
 ENV PGBATON_PG_BINDIR=/usr/lib/postgresql/bin
 USER postgres
