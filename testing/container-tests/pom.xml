@@ -22,7 +22,7 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Built first, because the images contain the unpacked distribution. -->
+    <!-- Built first, because the images can be built from the unpacked distribution. -->
     <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>distribution</artifactId>

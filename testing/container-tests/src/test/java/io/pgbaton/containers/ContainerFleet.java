@@ -3,19 +3,17 @@ package io.pgbaton.containers;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.pgbaton.fleet.process.ExternalCommand;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ComposeContainer;
 
-/// The fleet of docker-compose.yml, built from this build's output and started as README.md describes.
+/// The fleet of docker-compose.yml, built from the sources and started as README.md describes.
 final class ContainerFleet implements AutoCloseable {
 
-    private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final String NAME = "pgbaton-test";
     private static final String PSQL = "/usr/lib/postgresql/bin/psql -U pgbaton postgres -Atqc ";
 
@@ -47,7 +45,7 @@ final class ContainerFleet implements AutoCloseable {
             return abort(reason);
         }
 
-        run("PGBATON_PROGRAMS=built docker compose build");
+        run("docker compose build");
         // remove the containers of a killed run
         run("docker compose ls -aq --filter name=" + NAME + " | xargs -rI% docker compose -p % down -v");
         ComposeContainer compose = new ComposeContainer(
@@ -66,11 +64,8 @@ final class ContainerFleet implements AutoCloseable {
         return new ContainerFleet(compose);
     }
 
-    /// Runs a command that must appear in README.md.
-    String runFromReadme(String line) throws IOException {
-        if (!Files.readString(REPOSITORY.resolve("README.md")).contains(line + "\n")) {
-            throw new IllegalStateException("README.md does not contain: " + line);
-        }
+    /// Runs a `docker compose` command on this fleet's project.
+    String compose(String line) {
         return run(line.replace("docker compose", "docker compose -p " + project));
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs Kafka, PostgreSQL, the agents and the services from docker-compose.yml, and tests failover when the
 /// primary's container is killed, paused or disconnected.
@@ -28,16 +31,19 @@ class ContainersTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final String SHOW = "docker compose exec failover pgbaton cluster show";
+    private static final String KILL = "docker compose kill orders-1";
+    private static final String START = "docker compose start orders-1";
 
     private static boolean engineWasRunning;
     private static ContainerFleet fleet;
 
     @BeforeAll
-    static void up() throws IOException {
+    static void up() {
         engineWasRunning = ContainerFleet.isEngineRunning();
         fleet = ContainerFleet.up();
-        awaitHealthy();
-        assertThat(fleet.writable()).as("the first primary").containsExactly("orders-1");
+        assertThat(fleet.query("orders-1", "SELECT count(*) FROM pg_stat_replication"))
+                .as("the standbys of orders-1 when the command that starts the fleet has returned")
+                .isEqualTo("2");
     }
 
     @AfterAll
@@ -62,16 +68,56 @@ class ContainersTest {
     }
 
     @Test
-    void replacesKilledPrimaryAndSendsMail() throws IOException {
+    void readmeHasTheCommandsThatTheseTestsRun() throws IOException {
+        assertThat(Files.readAllLines(ContainerFleet.REPOSITORY.resolve("README.md")))
+                .filteredOn(line -> line.startsWith("docker"))
+                .map(line -> line.replaceFirst(" +#.*", ""))
+                .containsExactly(
+                        "docker/prepare.sh",
+                        "docker compose up -d --build",
+                        KILL,
+                        SHOW,
+                        START,
+                        "docker compose down -v");
+    }
+
+    /// With `AOTMode=on`, Java fails if it cannot use the cache. Adapter caching makes it log any machine code.
+    @ParameterizedTest
+    @CsvSource({
+        "pgbaton-service, pgbaton",
+        "pgbaton-service, pgbaton-failover",
+        "pgbaton-agent, pgbaton",
+        "pgbaton-agent, sh /opt/pgbaton/lib/agent.sh"
+    })
+    void imagesHaveValidCachesWithoutMachineCode(String image, String launcher) {
+        String options = "-XX:AOTMode=on -XX:+AOTAdapterCaching -Xlog:aot+codecache+init --dry-run";
+
+        assertThat(ContainerFleet.run("docker run --rm --entrypoint env " + image + " PGBATON_JAVA_OPTS='" + options
+                        + "' " + launcher))
+                .contains("AOT Code Cache is empty");
+    }
+
+    /// `PGBATON_PROGRAMS=built` replaces only this stage. Compose always has BuildKit, unlike `docker build`.
+    @Test
+    void imagesCanStartFromAnExistingBuild() {
+        assertThat(ContainerFleet.run("""
+                echo 'services: {built: {image: pgbaton-built, build: {context: ., dockerfile: docker/Dockerfile, target: built}}}' |
+                    docker compose -p pgbaton-built -f - build &&
+                    docker run --rm pgbaton-built /distribution/bin/pgbaton --version && docker rmi pgbaton-built
+                """)).containsPattern("(?m)^pgbaton \\d");
+    }
+
+    @Test
+    void replacesKilledPrimaryAndSendsMail() {
         List<String> earlier = mailSubjects();
-        fleet.runFromReadme("docker compose kill orders-1");
+        fleet.compose(KILL);
 
         String primary = awaitNewPrimary("orders-1");
         Predicate<String> namesPrimary = subject -> subject.contains(primary);
         await().atMost(TIMEOUT)
                 .until(() -> mailSubjects().stream().filter(namesPrimary).count()
                         > earlier.stream().filter(namesPrimary).count());
-        fleet.runFromReadme("docker compose start orders-1");
+        fleet.compose(START);
         awaitFollows("orders-1", primary);
     }
 
@@ -143,7 +189,7 @@ class ContainersTest {
         await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(3))
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(fleet.runFromReadme(SHOW))
+                .untilAsserted(() -> assertThat(fleet.compose(SHOW))
                         .contains("orders-1", "orders-2", "orders-3", "billing-1", "billing-2")
                         .doesNotContain("WARNING"));
     }
