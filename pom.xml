@@ -4,7 +4,7 @@
 
   <groupId>io.pgbaton</groupId>
   <artifactId>pgbaton</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>pgbaton</name>
   <description>An event-driven replication manager for fleets of PostgreSQL clusters</description>

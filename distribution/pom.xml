@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>distribution</artifactId>
   <packaging>pom</packaging>
@@ -223,6 +223,27 @@
       <id>packages</id>
       <build>
         <plugins>
+          <!-- The installation commands select the packages with a wildcard, so those of another version must not stay. -->
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>clear-packages</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/packages</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -251,6 +272,8 @@
             <version>${jdeb-plugin.version}</version>
             <configuration>
               <skipPOMs>false</skipPOMs>
+              <!-- Sets package.version. It has 1.2.3~snapshot for 1.2.3-SNAPSHOT, which dpkg and rpm sort before 1.2.3. -->
+              <propertyPrefix>package.</propertyPrefix>
               <attach>false</attach>
             </configuration>
             <executions>
@@ -296,6 +319,8 @@
             <version>${rpm-plugin.version}</version>
             <configuration>
               <attach>false</attach>
+              <version>${package.version}</version>
+              <forceRelease>true</forceRelease>
               <architecture>${rpm.architecture}</architecture>
               <description>High availability for fleets of PostgreSQL clusters</description>
               <skipSigning>true</skipSigning>
@@ -393,7 +418,7 @@
                   <packageName>pgbaton-server</packageName>
                   <summary>pgbaton services and Kafka broker</summary>
                   <requires>
-                    <require>pgbaton = ${project.version}</require>
+                    <require>pgbaton = ${package.version}</require>
                     <require>systemd</require>
                   </requires>
                   <!-- Runs after the files of the previous version are removed. -->

@@ -36,11 +36,10 @@ record ReleaseUpgrade(DebianHosts hosts) {
                 "sudo -u pgbaton-history env -C / psql -h /run/pgbaton-history -p 8744 -XAtc 'SELECT event_id FROM repmgr.events' pgbaton";
         List<String> history = hosts.run("control", events).lines().toList();
 
-        hosts.run("control", "apt install --reinstall --allow-downgrades ./pgbaton*.deb");
+        hosts.run("control", "apt install ./pgbaton*.deb");
         for (String host : OrdersCluster.SERVERS.reversed()) {
             orders.awaitHealthy("control");
-            assertThat(hosts.run(host, "apt install --reinstall --allow-downgrades ./pgbaton_*.deb"))
-                    .contains("runs the new version");
+            assertThat(hosts.run(host, "apt install ./pgbaton_*.deb")).contains("runs the new version");
         }
 
         assertThat(orders.state()).isEqualTo(before);
