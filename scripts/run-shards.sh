@@ -70,7 +70,7 @@ run_maven() {
 
 # Builds every module, with the additional artifacts that the selected shards need.
 build() {
-    ! { is_selected installation || is_selected control || is_selected automation; } || set -- -Ppackages,tarball "$@"
+    ! [[ " ${shards[*]}" =~ \ (installation|automation|control) ]] || set -- -Ppackages,tarball "$@"
     ! is_selected monitor || set -- -Pkeycloak "$@"
     run_maven -T2 "$@" "${options[@]}"
 }
@@ -118,7 +118,7 @@ run_server_tests() {
     [ ${#options[@]} -gt 0 ] || printf '%s\n' "$classes" >"$results/$name/required"
     sed 's,\.,/,g; s,$,.java,' <<<"$classes" >"$results/$name/included"
     train_caches "$name" || return
-    if [ "$name" = chaos-upgrade ] || [ "$name" = control ]; then
+    if [ "$name" = chaos-upgrade ] || [ "$name" = control-upgrade ]; then
         build_previous_release || return
         set -- "-Dpgbaton.upgrade.from=$(echo "$previous_tree"/distribution/target/pgbaton-*/)" "$@"
     fi

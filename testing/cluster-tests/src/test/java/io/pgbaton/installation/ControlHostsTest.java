@@ -5,31 +5,24 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/// Takes a fleet of the previous release through the life of its control hosts, while a client keeps writing.
-@Tag("control")
+/// Takes a fleet through the life of its control hosts, while a client keeps writing. Each test is a shard.
 class ControlHostsTest {
 
+    private static final Map<String, String> ADDRESSES = Map.of(
+            "control", "10.0.0.5",
+            "control2", "10.0.0.6",
+            "control3", "10.0.0.7",
+            "db1", "10.0.0.11",
+            "db2", "10.0.0.12");
+
     @Test
-    @Timeout(value = 2, unit = TimeUnit.HOURS)
-    void upgradedFleetGrowsAndSurvivesTheLossOfItsControlHosts() throws IOException {
-        String missing = HostRequirements.missing().orElse("");
-        assumeTrue(missing.isEmpty(), missing);
-        try (DebianHosts hosts = new DebianHosts(Map.of(
-                "control",
-                "10.0.0.5",
-                "db1",
-                "10.0.0.11",
-                "db2",
-                "10.0.0.12",
-                "control2",
-                "10.0.0.6",
-                "control3",
-                "10.0.0.7"))) {
+    @Tag("control-upgrade")
+    void fleetOfThePreviousReleaseIsUpgradedAndGrows() throws IOException {
+        try (DebianHosts hosts = newHosts()) {
+            bootFirstHosts(hosts);
             ReleaseUpgrade release = new ReleaseUpgrade(hosts);
             release.installPreviousRelease();
             release.upgrade();
@@ -37,10 +30,52 @@ class ControlHostsTest {
             ControlPlane control = new ControlPlane(hosts);
             control.installOnNewHosts();
             control.grow();
-            control.loseEachHost();
+            control.subscribe();
+            control.lose("control");
+        }
+    }
+
+    @Test
+    @Tag("control")
+    void fleetSurvivesTheLossOfEachControlHost() throws IOException {
+        try (DebianHosts hosts = newHosts()) {
+            ControlPlane control = threeControlHosts(hosts);
+            for (String host : ControlPlane.HOSTS) {
+                control.lose(host);
+            }
+        }
+    }
+
+    @Test
+    @Tag("control-recovery")
+    void controlHostsAreReplacedRekeyedAndRestored() throws IOException {
+        try (DebianHosts hosts = newHosts()) {
+            ControlPlane control = threeControlHosts(hosts);
             control.replaceFirstHost();
             control.renewAndRotate();
             control.restoreOnNewHost();
         }
+    }
+
+    private static DebianHosts newHosts() {
+        String missing = HostRequirements.missing().orElse("");
+        assumeTrue(missing.isEmpty(), missing);
+        return new DebianHosts(ADDRESSES);
+    }
+
+    private static void bootFirstHosts(DebianHosts hosts) throws IOException {
+        for (String host : ControlPlane.FIRST_HOSTS) {
+            hosts.create(host);
+        }
+    }
+
+    private static ControlPlane threeControlHosts(DebianHosts hosts) throws IOException {
+        bootFirstHosts(hosts);
+        ControlPlane control = new ControlPlane(hosts);
+        control.installFleet(".");
+        control.installOnNewHosts();
+        control.grow();
+        control.subscribe();
+        return control;
     }
 }

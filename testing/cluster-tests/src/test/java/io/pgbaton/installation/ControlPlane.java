@@ -14,7 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Follows docs/installation/control-hosts.md and docs/operations/backup.md.
 record ControlPlane(DebianHosts hosts) {
 
-    private static final List<String> HOSTS = List.of("control", "control2", "control3");
+    static final List<String> FIRST_HOSTS = List.of("control", "db1", "db2");
+    static final List<String> HOSTS = List.of("control", "control2", "control3");
+
     private static final String INSTALL = "apt install ./pgbaton*.deb";
     private static final int WEBHOOK_PORT = 9000;
 
@@ -27,6 +29,15 @@ record ControlPlane(DebianHosts hosts) {
         await().atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(15))
                 .untilAsserted(() -> hosts.run(host, "pgbaton control show"));
+    }
+
+    /// Sets up one control host and the cluster `orders` with its writer, from the packages in `directory`.
+    void installFleet(String directory) {
+        hosts.run("control", "apt install " + directory + "/pgbaton*.deb; pgbaton init --host control.example.org");
+        String token = hosts.run("control", "pgbaton -q token join");
+        OrdersCluster.SERVERS.forEach(host -> hosts.run(
+                host, "apt install " + directory + "/pgbaton_*.deb; pgbaton join " + token + " --cluster orders"));
+        new OrdersCluster(hosts).startWriter();
     }
 
     void installOnNewHosts() throws IOException {
@@ -62,44 +73,41 @@ record ControlPlane(DebianHosts hosts) {
         assertThat(orders.state()).isEqualTo(before);
     }
 
-    void loseEachHost() throws IOException {
+    /// Checks every service while `lost` is powered off, then boots it again. Call [#subscribe] first.
+    void lose(String lost) throws IOException {
         OrdersCluster orders = new OrdersCluster(hosts);
         List<String> received = new CopyOnWriteArrayList<>();
         HttpServer receiver = hosts.networkOf("db2")
                 .namespace()
                 .call(() -> Pager.listen(new InetSocketAddress(WEBHOOK_PORT), received));
         try {
-            subscribe();
-            for (String lost : HOSTS) {
-                String survivor = HOSTS.get((HOSTS.indexOf(lost) + 1) % HOSTS.size());
-                String before = orders.state();
-                received.clear();
-                hosts.powerOff(lost);
-                hosts.eventually(survivor, "pgbaton cluster label orders lost=" + lost);
-                assertThat(orders.state()).isEqualTo(before);
+            String survivor = HOSTS.get((HOSTS.indexOf(lost) + 1) % HOSTS.size());
+            String before = orders.state();
+            hosts.powerOff(lost);
+            hosts.eventually(survivor, "pgbaton cluster label orders lost=" + lost);
+            assertThat(orders.state()).isEqualTo(before);
 
-                orders.crashAndRecover(survivor);
+            orders.crashAndRecover(survivor);
 
-                await().atMost(Duration.ofMinutes(4))
-                        .untilAsserted(() -> assertThat(received)
-                                .anyMatch(body -> body.contains("failover_promote") && body.contains("\"orders\"")));
-                hosts.eventually("db1", "pgbaton security renew --now --folder /etc/pgbaton/credentials");
-                assertThat(hosts.attempt("db1", "pgbaton doctor").output()).contains("monitor service: ready");
-                hosts.eventually(
-                        survivor,
-                        "cd /etc/pgbaton/security/person-admin; curl -fsS --cacert fleet.crt -H \"Authorization: Bearer $(pgbaton -q token create tester --role viewer)\" https://"
-                                + survivor + ".example.org:8742/clusters/orders | grep orders");
-                assertThat(hosts.fails(survivor, "pgbaton control show")).contains(lost + ".example.org does not vote");
-                hosts.boot(lost);
-                awaitRedundancy(survivor);
-            }
+            await().atMost(Duration.ofMinutes(4))
+                    .untilAsserted(() -> assertThat(received)
+                            .anyMatch(body -> body.contains("failover_promote") && body.contains("\"orders\"")));
+            hosts.eventually("db1", "pgbaton security renew --now --folder /etc/pgbaton/credentials");
+            assertThat(hosts.attempt("db1", "pgbaton doctor").output()).contains("monitor service: ready");
+            hosts.eventually(
+                    survivor,
+                    "cd /etc/pgbaton/security/person-admin; curl -fsS --cacert fleet.crt -H \"Authorization: Bearer $(pgbaton -q token create tester --role viewer)\" https://"
+                            + survivor + ".example.org:8742/clusters/orders | grep orders");
+            assertThat(hosts.fails(survivor, "pgbaton control show")).contains(lost + ".example.org does not vote");
+            hosts.boot(lost);
+            awaitRedundancy(survivor);
         } finally {
             receiver.stop(0);
         }
     }
 
     /// The file is edited on only one host, which is not the CA host.
-    private void subscribe() {
+    void subscribe() {
         hosts.run("control2", """
                 pgbaton cluster policy set orders minimum_failover_interval=0s
                 echo whsec_$(head -c 32 /dev/urandom | base64) >/etc/pgbaton/hook.key

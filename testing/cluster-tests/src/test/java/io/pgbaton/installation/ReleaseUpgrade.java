@@ -3,7 +3,6 @@ package io.pgbaton.installation;
 import static io.pgbaton.installation.PackageInstallationTest.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 
 /// Installs the packages of the previous release, and upgrades them.
@@ -13,17 +12,12 @@ record ReleaseUpgrade(DebianHosts hosts) {
             "sudo -iu postgres psql -c 'SET ROLE pgbaton' -c \"SELECT length(pg_read_binary_file(current_setting('ssl_key_file')))\"";
     private static final String LOADED = sql("SELECT pg_conf_load_time()");
 
-    void installPreviousRelease() throws IOException {
-        for (String host : List.of("control", "db1", "db2")) {
-            hosts.create(host);
+    void installPreviousRelease() {
+        for (String host : ControlPlane.FIRST_HOSTS) {
             DebianHosts.locally("install -Dt " + hosts.home(host) + "/previous "
                     + System.getProperty("pgbaton.upgrade.from") + "/../packages/*.deb");
         }
-        hosts.run("control", "apt install ./previous/*.deb; pgbaton init --host control.example.org");
-        String token = hosts.run("control", "pgbaton -q token join");
-        OrdersCluster.SERVERS.forEach(host ->
-                hosts.run(host, "apt install ./previous/pgbaton_*.deb; pgbaton join " + token + " --cluster orders"));
-        new OrdersCluster(hosts).startWriter();
+        new ControlPlane(hosts).installFleet("./previous");
     }
 
     void upgrade() {
