@@ -1,9 +1,11 @@
 # shellcheck shell=bash
-# Builds the project once and runs shards on that build, for ./verify. Source it after shards.sh and
+# Builds the project once and runs shards on that build, for ./verify. Source it after shard-records.sh and
 # postgres-versions.sh. The caller sets `shards`, `options` (for Maven) and `postgres` (a major version or nothing).
 
 declare -a shards options maven
-declare postgres repository results
+declare postgres repository
+
+readonly results=$repository/target/verify
 
 # The release from which the upgrade scenarios start.
 readonly previous_release=da4a7636
@@ -11,6 +13,28 @@ readonly previous_tree=$repository/target/release-$previous_release
 
 is_selected() {
     [[ " ${shards[*]} " = *" $1 "* ]]
+}
+
+# Whether the run tests the default configuration. No other run reads or changes the records.
+is_recorded_run() {
+    [ ${#options[@]} -eq 0 ] && [ -z "$postgres" ] && [ -z "${PG_BINDIR:-}" ]
+}
+
+# Removes the shards that have passed on these sources from the selection, and exits if none remains.
+skip_passed_shards() {
+    local name pending=()
+    is_recorded_run || return 0
+    for name in "${shards[@]}"; do
+        if has_passed "$name"; then
+            say "skipping $name: it has passed on these sources"
+        else
+            pending+=("$name")
+        fi
+    done
+    shards=("${pending[@]}")
+    [ ${#shards[@]} -eq 0 ] || return 0
+    echo 'All checks have already passed on these sources'
+    exit 0
 }
 
 # Installs the packages from $2 on unless the program $1 exists. Without it, the report lists the skipped tests.
@@ -136,9 +160,8 @@ report() {
 
 # Runs a shard, and collects its reports in its directory. Keeps the servers' logs unless it passes.
 run_shard() {
-    local name=$1 directory=$results/$1 commit status=0 command=(run_server_tests "$1")
+    local name=$1 directory=$results/$1 status=0 command=(run_server_tests "$1")
     [ "$name" != unit ] || command=(run_unit_tests)
-    commit=$(clean_commit)
     rm -rf "$directory"
     mkdir -p "$directory"
     : >"$directory/required"
@@ -150,8 +173,11 @@ run_shard() {
         -exec cp -t "$directory" {} + 2>/dev/null
     [ "$status" -ne 0 ] || report "$name" >/dev/null || status=$?
     [ "$status" -eq 1 ] || rm -rf "$directory/logs"
-    if [ "$status" -eq 0 ] && [ ${#options[@]} -eq 0 ] && [ -z "${PG_BINDIR:-}" ] && [ "$commit" = "$(clean_commit)" ]; then
-        printf '%s\n' "$commit" >"$directory/passed"
+    if is_recorded_run; then
+        case $status in
+            0) record_pass "$name" ;;
+            1) forget_pass "$name" ;;
+        esac
     fi
     return "$status"
 }
@@ -162,6 +188,8 @@ duration() {
 
 run_shards() {
     local name started status outcome finished=() failed=() summary=()
+    # Maven exits normally after Ctrl-C, so the shell would count a failure and start the next shard.
+    trap 'exit 130' INT
     is_selected unit || build -q -Dquick -DskipTests package || refuse "the build failed: see the first error above"
     for name in $(shard_names); do
         is_selected "$name" || continue

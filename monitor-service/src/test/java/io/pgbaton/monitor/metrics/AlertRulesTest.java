@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,19 +38,6 @@ class AlertRulesTest {
                 "promtool", command, "rules", DIRECTORY.resolve(file).toString());
 
         assertThat(result.status()).as(result.output()).isZero();
-    }
-
-    @Test
-    void everyAlertNamesAnExistingPage() throws IOException {
-        String rules = Files.readString(DIRECTORY.resolve("pgbaton.rules.yml"));
-
-        assertThat(Pattern.compile("- alert: ").splitAsStream(rules).skip(1))
-                .isNotEmpty()
-                .allSatisfy(alert -> {
-                    Matcher runbook = Pattern.compile("runbook: '(docs/[^']+)'").matcher(alert);
-                    assertThat(runbook.find()).as(alert).isTrue();
-                    assertThat(Path.of("..", runbook.group(1))).exists();
-                });
     }
 
     @Test

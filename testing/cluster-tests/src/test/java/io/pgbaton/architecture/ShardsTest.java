@@ -39,6 +39,12 @@ class ShardsTest {
                 .noneMatch(file -> ProductionCode.text(file).contains("\nabstract class"));
     }
 
+    /// `./verify` finds the pages that a shard reads by searching its tests for their file names.
+    @Test
+    void testsNamePagesInFull() {
+        assertThat(containing(Pattern.compile("[\"*][.]md\""))).isEmpty();
+    }
+
     @Test
     void noTestIsOrderedOrTimed() {
         assertThat(containing(Pattern.compile(

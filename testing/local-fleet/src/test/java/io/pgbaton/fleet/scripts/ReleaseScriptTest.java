@@ -1,4 +1,4 @@
-package io.pgbaton.cli;
+package io.pgbaton.fleet.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,31 +46,6 @@ class ReleaseScriptTest {
                 .isZero();
     }
 
-    private Path checkoutWithTwoShards() throws IOException, InterruptedException {
-        Path checkout = directory.resolve("checkout");
-        Files.writeString(
-                Files.createDirectories(checkout.resolve(".ci")).resolve("shards"), "unit default\nagent push\n");
-        assertSucceeds(Path.of(".."), "cp", "-r", "scripts", ".gitignore", checkout.toString());
-        assertSucceeds(checkout, "sh", "-c", "git init && git add .");
-        commit(checkout);
-        return checkout;
-    }
-
-    private void commit(Path checkout) throws IOException, InterruptedException {
-        assertSucceeds(
-                checkout,
-                "sh",
-                "-c",
-                "git -c user.name=test -c user.email=test@example.org commit --no-gpg-sign --allow-empty -m test");
-    }
-
-    private void recordPass(Path checkout, String shard) throws IOException, InterruptedException {
-        Path results = Files.createDirectories(checkout.resolve("target/verify").resolve(shard));
-        Files.writeString(
-                results.resolve("passed"),
-                run(checkout, "git", "rev-parse", "HEAD").output());
-    }
-
     @BeforeEach
     void makeKeyAndTarball() throws IOException, InterruptedException {
         Files.createDirectory(
@@ -91,10 +66,10 @@ class ReleaseScriptTest {
 
     @Test
     void signsReleaseAndDetectsTampering() throws IOException, InterruptedException {
-        Path checkout = checkoutWithTwoShards();
+        StubCheckout checkout = new StubCheckout(directory);
         Path release = directory.resolve("release");
         String[] releaseCommand = {
-            checkout.resolve("scripts/release").toString(),
+            checkout.root().resolve("scripts/release").toString(),
             "release@example.org",
             directory.resolve("built.tar.gz").toString(),
             release.toString()
@@ -109,17 +84,19 @@ class ReleaseScriptTest {
                 .output()
                 .replaceFirst("(?s).*?\nfpr:+([0-9A-F]{40}):.*", "$1");
         Files.writeString(directory.resolve("page"), key.replaceAll("(.{4})", "$1 "));
-        recordPass(checkout, "unit");
+        checkout.verify("--quick");
         assertThat(run(directory, releaseCommand).output())
-                .contains("without skips: agent.")
+                .contains("without skips: first second.")
                 .hasLineCount(1);
-        recordPass(checkout, "agent");
-        commit(checkout);
-        assertThat(run(directory, releaseCommand).output()).contains("without skips: unit agent.");
+        checkout.verify("--long");
+        checkout.shell("echo change >source");
+        assertThat(run(directory, releaseCommand).output()).contains("uncommitted changes");
+        checkout.commit();
+        assertThat(run(directory, releaseCommand).output()).contains("without skips: unit first second.");
         assertThat(release).doesNotExist();
 
-        recordPass(checkout, "unit");
-        recordPass(checkout, "agent");
+        checkout.verify("--long");
+        checkout.commit();
         assertSucceeds(directory, releaseCommand);
 
         try (var files = Files.list(release)) {
