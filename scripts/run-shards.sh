@@ -1,9 +1,10 @@
 # shellcheck shell=bash
-# Builds the project once and runs shards on that build, for ./verify. Source it after shard-records.sh and
-# postgres-versions.sh. The caller sets `shards`, `options` (for Maven) and `postgres` (a major version or nothing).
+# Builds the project once and runs shards on that build, for ./verify. Source it after shard-records.sh,
+# test-processes.sh and postgres-versions.sh. The caller sets `shards`, `options` (for Maven) and `postgres` (a major
+# version or nothing).
 
 declare -a shards options maven
-declare postgres repository
+declare postgres repository run_mark
 
 readonly results=$repository/target/verify
 
@@ -165,8 +166,12 @@ run_shard() {
     rm -rf "$directory"
     mkdir -p "$directory"
     : >"$directory/required"
-    "${command[@]}" -Dmaven.test.redirectTestOutputToFile "-Dpgbaton.test.logs=$directory/logs" 2>&1 |
+    running_shard=$name
+    trap 'clean_up_shard "$running_shard"' EXIT
+    VERIFY_RUN=$run_mark "${command[@]}" -Dmaven.test.redirectTestOutputToFile "-Dpgbaton.test.logs=$directory/logs" 2>&1 |
         tee "$directory/maven.log" || status=1
+    clean_up_shard "$name"
+    trap - EXIT
     # With --fail-never, Maven continues with the next module and exits with 0.
     ! grep -aq '^\[ERROR\] Failed to execute goal\|^\[INFO\] BUILD FAILURE' "$directory/maven.log" || status=1
     find {,libs/,testing/}*/target/surefire-reports -type f -newer "$directory/required" \

@@ -2,6 +2,7 @@ package io.pgbaton.fleet.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.fleet.process.ProcessId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which shards `./verify --long` repeats, and which ones `./verify --status` lists as passed.
 @Tag("tools")
@@ -31,6 +34,28 @@ class ShardRecordsTest {
         assertThat(checkout.verify("--long")).containsExactly("second");
         assertThat(checkout.verify("--long")).isEmpty();
         assertThat(checkout.shell("git status --porcelain")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill -INT 0", "kill -TERM 0", "exit 1", "exit 0"})
+    void shardLeavesNoProcessBehindHoweverItEnds(String end) throws IOException {
+        checkout.hook("first", """
+                setsid sh -c 'env -i sleep 600 & echo $$ $! >../started; wait' >/dev/null 2>&1 &
+                until [ -s ../started ]; do sleep 0.1; done
+                """ + end);
+        Process unrelated = new ProcessBuilder("sleep", "600").start();
+        try {
+            checkout.attempt("exec ./verify --shard first");
+
+            assertThat(checkout.shell("cat ../started").strip().split(" ", -1))
+                    .hasSize(2)
+                    .noneMatch(pid -> ProcessId.of(Long.parseLong(pid))
+                            .filter(ProcessId::isAlive)
+                            .isPresent());
+            assertThat(unrelated.isAlive()).isTrue();
+        } finally {
+            unrelated.destroy();
+        }
     }
 
     @Test
