@@ -165,7 +165,7 @@ public final class StandbyCluster {
                         replication.forStreaming(server.config().node().at(address)))
                 .or(() -> source.primary().map(primary -> {
                     Map<String, String> keywords = new LinkedHashMap<>(
-                            replication.forStreaming(primary).keywords());
+                            replication.forExternalSource(primary).keywords());
                     keywords.putAll(primary.keywords());
                     return new Conninfo(keywords);
                 }));

@@ -51,14 +51,27 @@ public final class ReplicationSettings {
                 .with("application_name", applicationName());
     }
 
+    /// Returns the connection string for streaming from another cluster, whose members may have this node's name.
+    public Conninfo forExternalSource(Conninfo source) {
+        return forStreaming(source).with("application_name", outsiderName());
+    }
+
     /// Returns this node's name in the view. Falls back to the configured name if the node is not a member yet, or
-    /// if PostgreSQL would alter the view's name.
+    /// if PostgreSQL would alter the view's name. It never returns the name of another member.
     String applicationName() {
-        return view.get()
-                .member(config.node().id())
-                .map(member -> member.profile().name())
-                .filter(NodeName::isUsable)
-                .orElse(config.node().name());
+        ClusterView current = view.get();
+        String configured = config.node().name();
+        boolean taken = current.members().stream()
+                .anyMatch(other -> NodeName.same(other.profile().name(), configured));
+        return current.member(config.node().id())
+                .map(member -> NodeName.isUsable(member.profile().name())
+                        ? member.profile().name()
+                        : configured)
+                .orElseGet(() -> taken ? outsiderName() : configured);
+    }
+
+    private String outsiderName() {
+        return NodeName.ofOutsider(config.node().cluster(), config.node().name());
     }
 
     public Map<String, String> toFollow(Conninfo upstream) {

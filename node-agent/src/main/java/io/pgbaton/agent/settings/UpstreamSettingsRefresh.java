@@ -62,7 +62,8 @@ public final class UpstreamSettingsRefresh {
         if (!compared && upstream.isPresent() && view.phase() instanceof Phase.Steady && mayReconnect(view)) {
             applyConfiguration(settings.conninfoOf(view, upstream.get()));
             compared = true;
-        } else if (!configured.isEmpty()) {
+        } else if (!configured.isEmpty()
+                && (upstream.isPresent() || server.config().server().external().isEmpty())) {
             addKeywords(Conninfo.parse(configured));
         }
     }

@@ -43,6 +43,10 @@ class StandbyClusterTest {
                 cluster.await(node.id.value(), TestCluster::streams);
             }
             awaitLeader(first, second, source);
+            assertThat(source.query("SELECT application_name FROM pg_stat_replication"))
+                    .as("a name that no member of the source can have")
+                    .startsWith("pgbaton-");
+
             first.reconfigure("priority", "0");
             cluster.restartAgent(first);
             awaitLeader(second, first, source);

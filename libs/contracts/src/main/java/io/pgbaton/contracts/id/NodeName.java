@@ -39,6 +39,13 @@ public final class NodeName {
                 : Optional.empty();
     }
 
+    /// Returns the `application_name` of a server that streams from a cluster to which it does not belong. No member
+    /// can have this name, so the server confirms no synchronous commit (rule E2).
+    public static String ofOutsider(ClusterId cluster, String name) {
+        String full = RESERVED_PREFIX + cluster + "-" + name;
+        return full.substring(0, Math.min(full.length(), LONGEST));
+    }
+
     /// Whether PostgreSQL considers the two names equal.
     public static boolean same(String one, String two) {
         return folded(one).equals(folded(two));
