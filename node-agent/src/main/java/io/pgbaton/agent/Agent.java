@@ -166,7 +166,7 @@ final class Agent implements AutoCloseable {
                 config,
                 prepared.producer(),
                 leases,
-                new DecisionListener(decisions, leases, pgBouncer, wakeUp, fitness),
+                new DecisionListener(decisions, leases, pgBouncer, wakeUp, fitness, boot),
                 clock);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,

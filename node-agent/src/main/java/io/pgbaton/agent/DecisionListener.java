@@ -19,13 +19,16 @@ final class DecisionListener implements DecisionReader.Listener {
     private final Optional<PgBouncerControl> pgBouncer;
     private final WakeUp wakeUp;
     private final FitnessWatch fitness;
+    private final String boot;
 
     DecisionListener(
             DecisionLogState decisions,
             LeaseState leases,
             Optional<PgBouncerControl> pgBouncer,
             WakeUp wakeUp,
-            FitnessWatch fitness) {
+            FitnessWatch fitness,
+            String boot) {
+        this.boot = boot;
         this.fitness = fitness;
         this.decisions = decisions;
         this.leases = leases;
@@ -67,7 +70,7 @@ final class DecisionListener implements DecisionReader.Listener {
 
     @Override
     public void caughtUp() {
-        decisions.caughtUp();
+        decisions.caughtUp(boot);
         pgBouncer.ifPresent(PgBouncerControl::viewChanged);
         wakeUp.signal();
     }

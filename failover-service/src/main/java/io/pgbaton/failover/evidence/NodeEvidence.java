@@ -171,6 +171,11 @@ public record NodeEvidence(
         return lastHeartbeat().map(LastHeartbeat::heartbeat);
     }
 
+    /// The agent process that sent the last heartbeat.
+    public @Nullable String boot() {
+        return latest == null ? null : latest.heartbeat().beat().boot();
+    }
+
     /// Whether the postmaster is running but does not respond. It can only be killed.
     public boolean isHung() {
         return heartbeat()

@@ -57,15 +57,18 @@ public final class DecisionLogState {
         }
     }
 
-    /// Records that the reader has reached the end that the decision log had at startup (rule R1). A one-time
-    /// action read before then was meant for an earlier agent process and is dropped.
-    public void caughtUp() {
-        Decision.Serve earlier = log.orders().serve();
-        if (!caughtUp && earlier != null) {
-            served(earlier);
-        }
+    /// Records that the reader has reached the end that the decision log had at startup (rule R1). A one-time action
+    /// read before then is dropped, unless it names `boot`, this agent process.
+    public void caughtUp(String boot) {
         if (!caughtUp) {
-            var _ = takeReinit();
+            Decision.Serve serve = log.orders().serve();
+            if (serve != null && !boot.equals(serve.service().boot())) {
+                served(serve);
+            }
+            Decision.Clone reinit = log.orders().reinit();
+            if (reinit != null && !boot.equals(reinit.boot())) {
+                var _ = takeReinit();
+            }
             votesFrom = log.lowestVotableTerm();
         }
         caughtUp = true;

@@ -256,7 +256,7 @@ public final class Witness implements AutoCloseable {
 
         @Override
         public void caughtUp() {
-            decisions.caughtUp();
+            decisions.caughtUp(heartbeats.last().beat().boot());
         }
     }
 }

@@ -10,8 +10,11 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.ServiceAction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DecisionLogTest {
 
@@ -91,11 +94,38 @@ class DecisionLogTest {
 
         DecisionLogState earlierRun = new DecisionLogState(AT_THREE);
         earlierRun.read(reload);
-        earlierRun.caughtUp();
+        earlierRun.caughtUp("boot");
         assertThat(earlierRun.log().orders().serve()).isNull();
         earlierRun.read(reload);
-        earlierRun.caughtUp();
+        earlierRun.caughtUp("boot");
         assertThat(earlierRun.log().orders().serve()).isEqualTo(reload);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"this process, true", "earlier process, false"})
+    void commandsReadWhileCatchingUpRunOnlyInTheProcessThatTheyName(String boot, boolean kept) {
+        RequestId request = new RequestId("r1");
+        DecisionLogState state = new DecisionLogState(AT_THREE);
+        state.read(new Decision.Serve(
+                Situations.CLUSTER,
+                3,
+                new Term(5),
+                Situations.ME,
+                new Decision.Service(ServiceAction.RESTART, request, boot)));
+        state.read(new Decision.Clone(
+                Situations.CLUSTER,
+                3,
+                new Term(5),
+                Situations.ME,
+                new NodeId(9),
+                CloneOptions.NONE.replacing(true),
+                request,
+                boot));
+
+        state.caughtUp("this process");
+
+        assertThat(state.log().orders().serve() != null).isEqualTo(kept);
+        assertThat(state.takeReinit().isPresent()).isEqualTo(kept);
     }
 
     @Test

@@ -76,7 +76,7 @@ class PgBouncerControlTest {
     void startPgBouncer() throws IOException {
         pgBouncer = new TestPgBouncer(FIRST);
         control = newControl();
-        decisions.caughtUp();
+        decisions.caughtUp("boot");
         view(N1, new Phase.Steady());
         control.reconcile();
         assertThat(control.problem()).isEmpty();

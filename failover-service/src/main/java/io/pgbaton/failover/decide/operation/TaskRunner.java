@@ -201,7 +201,8 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
                 version,
                 situation.view().term(),
                 node,
-                new Decision.Service(ServiceAction.RESTART, stepId())));
+                new Decision.Service(
+                        ServiceAction.RESTART, stepId(), situation.of(node).boot())));
     }
 
     private RequestId stepId() {

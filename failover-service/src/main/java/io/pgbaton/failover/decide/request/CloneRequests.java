@@ -95,6 +95,7 @@ record CloneRequests(Situation situation) {
                 wish.node(),
                 upstream,
                 wish.options(),
-                request.id()));
+                request.id(),
+                situation.of(wish.node()).boot()));
     }
 }

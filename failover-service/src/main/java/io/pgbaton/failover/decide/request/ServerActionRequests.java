@@ -187,7 +187,7 @@ final class ServerActionRequests {
                 version,
                 situation.view().term(),
                 node,
-                new Decision.Service(action, request.id())));
+                new Decision.Service(action, request.id(), situation.of(node).boot())));
     }
 
     private void storeOrders(DecisionBuilder draft, StandingOrders orders, Request request, Request.ServeNode wish) {

@@ -150,7 +150,8 @@ public sealed interface Decision {
     record Fence(ClusterId cluster, long basedOn, Term term, NodeId node) implements NodeCommand {}
 
     /// Clones `upstream` into an empty data directory and follows it. `request` distinguishes clone commands, so
-    /// that a directory that is emptied later is not cloned again without a new request.
+    /// that a directory that is emptied later is not cloned again without a new request. `boot` is the agent
+    /// process that was reporting when the request was accepted.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     record Clone(
             ClusterId cluster,
@@ -159,11 +160,23 @@ public sealed interface Decision {
             NodeId node,
             NodeId upstream,
             @Nullable CloneOptions options,
-            @Nullable RequestId request)
+            @Nullable RequestId request,
+            @Nullable String boot)
             implements NodeCommand {
 
         @JsonCreator
         public Clone {}
+
+        public Clone(
+                ClusterId cluster,
+                long basedOn,
+                Term term,
+                NodeId node,
+                NodeId upstream,
+                @Nullable CloneOptions options,
+                @Nullable RequestId request) {
+            this(cluster, basedOn, term, node, upstream, options, request, null);
+        }
 
         public Clone(ClusterId cluster, long basedOn, Term term, NodeId node, NodeId upstream) {
             this(cluster, basedOn, term, node, upstream, null, null);
@@ -180,5 +193,18 @@ public sealed interface Decision {
     /// executes it; an agent started later does not. `request` distinguishes commands.
     record Serve(ClusterId cluster, long basedOn, Term term, NodeId node, Service service) implements NodeCommand {}
 
-    record Service(ServiceAction action, RequestId request) {}
+    /// `boot` is the agent process that was reporting when the request was accepted.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Service(
+            ServiceAction action,
+            RequestId request,
+            @Nullable String boot) {
+
+        @JsonCreator
+        public Service {}
+
+        public Service(ServiceAction action, RequestId request) {
+            this(action, request, null);
+        }
+    }
 }
