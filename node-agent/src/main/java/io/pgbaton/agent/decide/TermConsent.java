@@ -96,10 +96,13 @@ public record TermConsent(
                         .max(Comparator.naturalOrder()));
     }
 
-    /// Whether the server of `other` has replayed WAL that the server of `own` has not. Unlike [#hasReceivedMore], this
-    /// ignores the incomplete record that a crashed primary can leave on a standby.
-    public static boolean hasReplayedMore(Heartbeat other, Heartbeat own) {
-        return isAhead(other, own, wal -> Optional.ofNullable(wal.replayed()));
+    /// Whether the server of `other` may have records that the fenced primary `own` lacks (rule E1). A standby that
+    /// has replayed exactly as far as the primary can only have the incomplete record that a crash leaves behind.
+    public static boolean preventsResumption(Heartbeat other, Heartbeat own) {
+        Function<Heartbeat.Wal, Optional<Lsn>> replayed = wal -> Optional.ofNullable(wal.replayed());
+        return other.server().wal() == null
+                || isAhead(other, own, replayed)
+                || (hasReceivedMore(other, own) && isAhead(own, other, replayed));
     }
 
     private static boolean isAhead(Heartbeat other, Heartbeat own, Function<Heartbeat.Wal, Optional<Lsn>> position) {

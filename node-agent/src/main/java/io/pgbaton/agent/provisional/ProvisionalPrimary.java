@@ -70,7 +70,8 @@ public final class ProvisionalPrimary implements Runnable {
             TermExchange.Poll poll = exchange.askPeers(next.get(), false);
             poll.refusal(known)
                     .or(() -> poll.missing(known))
-                    .or(() -> poll.moreWal(known, other -> TermConsent.hasReplayedMore(other, own)))
+                    .or(() -> poll.unknownWal(known))
+                    .or(() -> poll.moreWal(known, other -> TermConsent.preventsResumption(other, own)))
                     .or(() -> exchange.askSelf(next.get(), true))
                     .ifPresent(this::report);
         }

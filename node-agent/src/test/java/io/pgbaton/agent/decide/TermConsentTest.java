@@ -56,8 +56,22 @@ class TermConsentTest {
                 .isTrue();
         assertThat(TermConsent.hasReceivedMore(standby(500, 500), standby(900, 100)))
                 .isFalse();
-        assertThat(TermConsent.hasReplayedMore(standby(900, 100), standby(500, 500)))
-                .isFalse();
+    }
+
+    @Test
+    void primaryResumesOnlyIfNoStandbyCanHaveACompleteRecordThatItLacks() {
+        Heartbeat own = standby(500, 500);
+        Heartbeat stopped = new Heartbeat(
+                own.cluster(),
+                own.node(),
+                own.beat(),
+                own.standing(),
+                new Heartbeat.Server(ServerState.STOPPED, null, Situations.SYSTEM, null, null));
+
+        assertThat(List.of(standby(501, 501), standby(900, 100), stopped))
+                .allMatch(other -> TermConsent.preventsResumption(other, own));
+        assertThat(List.of(standby(900, 500), standby(500, 100), own))
+                .noneMatch(other -> TermConsent.preventsResumption(other, own));
     }
 
     private static TermConsent consent(NodeState state, boolean granted) {

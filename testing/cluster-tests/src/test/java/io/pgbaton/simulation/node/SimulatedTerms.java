@@ -152,7 +152,7 @@ public final class SimulatedTerms {
                     address,
                     () -> Optional.ofNullable(env.world().peers().agent(node))
                             .ifPresent(peer -> peer.program().then(() -> {
-                                if (binding || !TermConsent.hasReplayedMore(peer.lastHeartbeat(), own)) {
+                                if (binding || !TermConsent.preventsResumption(peer.lastHeartbeat(), own)) {
                                     peer.terms()
                                             .respond(
                                                     view,
