@@ -8,6 +8,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.WhatIf;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.state.ClusterState;
@@ -77,6 +78,10 @@ record WhatIfAnalysis(Situation live) {
         boolean failsOver = blockers.isEmpty();
         Optional<String> unfit = Optional.ofNullable(chosen).flatMap(live.fitness()::obstacleToPromotion);
         unfit.ifPresent(blockers::add);
+        live.view().servers().stream()
+                .flatMap(member -> live.fitness()
+                        .describe(member.node(), defect -> defect.check().equals(Defect.FOREIGN_SENDER)))
+                .forEach(blockers::add);
         String summary = failsOver && chosen != null
                 ? live.name(chosen) + " would take over from " + live.name(node)
                         + (unfit.isPresent() ? ", but is not fit to be the primary" : "")

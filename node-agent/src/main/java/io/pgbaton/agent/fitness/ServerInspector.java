@@ -100,6 +100,9 @@ final class ServerInspector {
         check(
                 "roles",
                 () -> primary ? session.query(connection -> logins.ofRoles(connection, Instant.now())) : List.of());
+        check(
+                "replication clients",
+                () -> primary ? session.query(connection -> SenderChecks.run(connection, view)) : List.of());
         check("own login", () -> thorough ? logins.ofOwnServer() : List.of());
         check(
                 "peers",

@@ -199,6 +199,7 @@ public final class SynchronousSet {
 
     public static boolean mayConfirm(Situation situation, ClusterView.Member member) {
         return member.electable()
+                && !situation.isImpersonated(member.node())
                 && situation.view().tagsOf(member.node()).mayBeSynchronous()
                 && situation.synchronousRule().allows(situation.view(), situation.primary(), member.node())
                 && member.profile().kind() == NodeProfile.Kind.SERVER

@@ -9,6 +9,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.report.Defect;
+import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
@@ -84,6 +86,13 @@ public record Situation(
         return view().member(node)
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
                 .isPresent();
+    }
+
+    /// Whether the primary last reported another replication client with the name of `node` (rule E2).
+    public boolean isImpersonated(NodeId node) {
+        return view().primary().flatMap(primary -> of(primary).fitness()).stream()
+                .flatMap(fitness -> fitness.defects().stream())
+                .anyMatch(defect -> defect.check().equals(Defect.FOREIGN_SENDER) && node.equals(defect.peer()));
     }
 
     /// Whether an operator has stopped or unregistered `node`.

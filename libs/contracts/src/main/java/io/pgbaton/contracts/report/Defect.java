@@ -16,6 +16,9 @@ public record Defect(String check, Impact impact, @Nullable NodeId peer, String 
     /// The check that finds WAL waiting for an archiver that makes no progress.
     public static final String ARCHIVER_STALLED = "archiver";
 
+    /// The check that finds a WAL sender which uses a member's name, but does not serve that member.
+    public static final String FOREIGN_SENDER = "foreign_sender";
+
     private static final int MAX_LENGTH = 400;
 
     /// The consequences of a defect, from least to most serious for a new primary.
