@@ -35,6 +35,7 @@ import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.provisional.ProvisionalPrimary;
 import io.pgbaton.agent.provisional.TermExchange;
+import io.pgbaton.agent.report.CatchUpWatch;
 import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
@@ -271,6 +272,7 @@ final class Agent implements AutoCloseable {
                         () -> kafka.statistics().ackAgeMillis()));
         threads.startWorker("shutdown", new ShutdownHandover(state.path(), cluster));
         threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
+        threads.startWorker("catch-up", new CatchUpWatch(state, leases, heartbeats));
         threads.startObserver("speaker", activeAgent);
         threads.startObserver("primary", primaryWatch);
         threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, decisions, grants, peers));

@@ -93,6 +93,7 @@ record HeartbeatDetails(
                         .toList(),
                 leases.margins().closeCalls(leases.now()),
                 standbyCluster.role(),
-                patroni.otherManager());
+                patroni.otherManager(),
+                true);
     }
 }

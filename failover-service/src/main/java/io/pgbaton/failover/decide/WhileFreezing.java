@@ -46,7 +46,7 @@ public final class WhileFreezing {
         this.draft = draft;
         this.lease = situation.lease();
         this.leaseEnd = LeaseEndProof.of(situation, freezing);
-        this.answers = FreezeAnswers.count(situation, freezing.next()).admitted(situation, leaseEnd);
+        this.answers = FreezeAnswers.count(situation, freezing.next());
         this.recovery = new RecoveryWait(situation, freezing, answers);
         this.events = new ElectionEvents(situation, freezing, answers, draft);
     }
@@ -118,8 +118,9 @@ public final class WhileFreezing {
     /// in contact with the primary. Standbys that can still respond get a full timeout from that point.
     private boolean hasWaitedForOthers() {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
-        boolean awaited =
-                !answers.alive().isEmpty() || answers.missing().stream().anyMatch(this::isRunningStandby);
+        boolean awaited = !answers.alive().isEmpty()
+                || !answers.pending().isEmpty()
+                || answers.missing().stream().anyMatch(this::isRunningStandby);
         return situation.phaseLasted(responseTimeout())
                 && (!awaited || (situation.isMarked(first) && situation.isDue(first, responseTimeout())));
     }

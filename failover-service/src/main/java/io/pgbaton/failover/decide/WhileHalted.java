@@ -1,6 +1,6 @@
 package io.pgbaton.failover.decide;
 
-import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.assessment.Candidate;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -9,6 +9,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.election.ElectionCommands;
 import io.pgbaton.failover.decide.election.RecoveryWait;
 import io.pgbaton.failover.decide.membership.AgentReplacement;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides while the cluster is halted because no standby could be promoted without too much data loss. It opens a
 /// new election when the old primary or a missing standby returns.
@@ -50,7 +52,8 @@ public final class WhileHalted {
         boolean recoverable =
                 quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
         boolean electable = recoverable
-                && (isPrimaryBack(released)
+                && (isBack(situation.primary(), released)
+                        || isLastWriterBack()
                         || isMissingNodeStarting()
                         || AgentReplacement.isPrimaryReplaced(situation)
                         || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
@@ -77,25 +80,36 @@ public final class WhileHalted {
                         situation.isProgressing(node) && situation.of(node).is(NodeCondition.BUSY));
     }
 
-    /// Whether enough synchronous standbys are up for their promises to cover every commit (rule F5).
+    /// Whether a standby has returned, and the nodes that are up can cover every commit (rule E2).
     private boolean areCommitsProvable() {
-        Set<NodeId> up = situation.view().members().stream()
-                .filter(situation::mayVote)
-                .map(ClusterView.Member::node)
-                .filter(this::isStandbyUp)
-                .collect(Collectors.toSet());
-        return CommitProof.areCoveredBy(situation.synchronousSets(), up);
+        Set<NodeId> up = holders().filter(this::isStandbyUp).collect(Collectors.toSet());
+        boolean returned = up.stream().anyMatch(node -> !wasEvaluated(node));
+        if (wasEvaluated(situation.primary())) {
+            up.add(situation.primary());
+        }
+        return returned && !situation.commitProof(up).isMissing();
+    }
+
+    /// The members that an election would ask for their WAL (rule E1).
+    private Stream<NodeId> holders() {
+        return situation.view().servers().stream()
+                .filter(member -> situation.mayVote(member) || FreezeAnswers.sharesHistory(situation, member.node()))
+                .map(ClusterView.Member::node);
+    }
+
+    /// The view's primary may be a failed candidate.
+    private boolean isLastWriterBack() {
+        NodeId last = situation.lastWriter();
+        return last != null
+                && !situation.view().isPrimary(last)
+                && isBack(last, FreezeAnswers.wasPrimary(situation, situation.of(last)));
     }
 
     /// Whether a standby that had not responded is up and within the lag limit. This requires a known position of
     /// the primary.
     private boolean isEligibleStandbyUp() {
         return situation.knownEnd(situation.primary()).isPresent()
-                && situation.view().members().stream()
-                        .filter(ClusterView.Member::electable)
-                        .filter(member -> member.profile().election().priority() > 0
-                                && member.profile().election().automatic())
-                        .map(ClusterView.Member::node)
+                && holders()
                         .filter(this::isStandbyUp)
                         .filter(node -> !wasEvaluated(node))
                         .anyMatch(this::isFarEnough);
@@ -144,44 +158,27 @@ public final class WhileHalted {
                         .isPresent();
     }
 
-    /// Whether the primary has reported since the halt, and is either still writable or fenced and running as a
-    /// standby.
-    private boolean isPrimaryBack(boolean released) {
+    /// Whether a former primary has reported since the halt, and is either still writable or fenced and running as a
+    /// standby with all of its WAL.
+    private boolean isBack(NodeId node, boolean released) {
         return situation
-                .of(situation.primary())
+                .of(node)
                 .lastHeartbeat()
                 .filter(last -> last.at().compareTo(situation.state().memory().phaseSince()) > 0)
                 .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
-                .filter(_ -> situation.isReporting(situation.primary()))
-                .filter(_ -> !situation.of(situation.primary()).isDuplicate(situation.moment()))
-                .filter(_ -> !isPrimaryBehindStandbys())
-                .map(last -> last.condition())
-                .filter(condition -> condition == NodeCondition.WRITABLE
-                        ? !released
-                        : released && (condition == NodeCondition.DETACHED || condition == NodeCondition.STREAMING))
+                .filter(_ -> situation.isReporting(node) && !situation.of(node).isDuplicate(situation.moment()))
+                .filter(last -> last.condition() == NodeCondition.WRITABLE
+                        ? !released && situation.view().isPrimary(node)
+                        : released
+                                && last.heartbeat().servesAs(Role.STANDBY)
+                                && !wasEvaluated(node)
+                                && !isRestored(last.heartbeat()))
                 .isPresent();
     }
 
-    /// Detects a primary whose host was restored from a backup, so that it lacks the missing WAL.
-    private boolean isPrimaryBehindStandbys() {
-        Heartbeat.Wal own = situation
-                .of(situation.primary())
-                .lastHeartbeat()
-                .map(LastHeartbeat::wal)
-                .orElse(null);
-        Optional<Lsn> end = situation.reportedEnd(situation.primary());
-        return own != null
-                && end.isPresent()
-                && situation.view().members().stream()
-                        .map(ClusterView.Member::node)
-                        .filter(node -> situation
-                                .of(node)
-                                .lastHeartbeat()
-                                .map(LastHeartbeat::wal)
-                                .filter(wal -> own.timeline().equals(wal.timeline()))
-                                .isPresent())
-                        .flatMap(node -> situation.knownEnd(node).stream())
-                        .anyMatch(other -> other.bytesAheadOf(end.get())
-                                > situation.rules().maximumLag());
+    private boolean isRestored(Heartbeat heartbeat) {
+        return Candidate.positionIn(heartbeat)
+                .filter(end -> situation.hasLostWal(heartbeat.node(), end))
+                .isPresent();
     }
 }

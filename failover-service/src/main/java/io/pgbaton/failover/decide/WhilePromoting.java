@@ -76,7 +76,11 @@ public final class WhilePromoting {
             reopenElection(Reason.PROMOTION_TIMED_OUT);
         } else if (situation.isDue(Milestone.of(Milestone.Kind.PROMOTE_SENT), PROMOTE_RESEND_INTERVAL)) {
             ElectionCommands.sendPromote(
-                    situation, draft, situation.view().term(), new ElectionCommands.Target(situation.primary(), null));
+                    situation,
+                    draft,
+                    situation.view().term(),
+                    new ElectionCommands.Target(
+                            situation.primary(), situation.view().reign().tail()));
         } else {
             Membership.updateDuringPromotion(situation, draft);
         }
@@ -131,6 +135,9 @@ public final class WhilePromoting {
             case PAUSED -> Reason.PAUSED;
             default -> Reason.PROMOTION_TIMED_OUT;
         };
+        if (recordedCause == Reason.PROMOTION_TIMED_OUT) {
+            draft.mark(Milestone.of(Milestone.Kind.PROMOTION_FAILED, situation.primary()));
+        }
         String failure = situation.primaryName() + " did not become primary under term "
                 + situation.view().term() + ": " + cause.meaning();
         ElectionCommands.open(
@@ -155,6 +162,10 @@ public final class WhilePromoting {
                 following(reign),
                 new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
         events.emit(reign.timeline());
+        situation
+                .view()
+                .servers()
+                .forEach(member -> draft.clear(Milestone.of(Milestone.Kind.PROMOTION_FAILED, member.node())));
         situation.view().members().stream()
                 .filter(member -> !situation.view().isPrimary(member.node()))
                 .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)

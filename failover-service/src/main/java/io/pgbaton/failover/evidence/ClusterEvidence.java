@@ -7,6 +7,7 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.ViewOffer;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The reports from one cluster's nodes.
 ///
@@ -32,7 +35,8 @@ public record ClusterEvidence(
         StoredViews storedViews) {
 
     /// A WAL position and the agent that reported it.
-    public record EarlierPosition(String boot, Heartbeat.Wal wal) {}
+    public record EarlierPosition(
+            String boot, Heartbeat.Wal wal, @Nullable PrimaryPosition replayed) {}
 
     public ClusterEvidence {
         nodes = List.copyOf(nodes);
@@ -81,7 +85,12 @@ public record ClusterEvidence(
             return this;
         }
         Map<NodeId, EarlierPosition> more = new HashMap<>(earlierPositions);
-        more.put(heartbeat.node(), new EarlierPosition(heartbeat.beat().boot(), wal));
+        more.put(
+                heartbeat.node(),
+                new EarlierPosition(
+                        heartbeat.beat().boot(),
+                        wal,
+                        PrimaryPosition.replayedIn(heartbeat).orElse(null)));
         return new ClusterEvidence(nodes, barrier, renewal, traffic, more, storedViews);
     }
 
@@ -90,6 +99,13 @@ public record ClusterEvidence(
         return of(node).lastHeartbeat()
                 .map(LastHeartbeat::wal)
                 .or(() -> Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::wal));
+    }
+
+    /// Returns the positions that `node` is known to have replayed, before and since this instance took over.
+    public Stream<PrimaryPosition> replayed(NodeId node) {
+        return Stream.concat(
+                Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::replayed).stream(),
+                of(node).lastHeartbeat().map(LastHeartbeat::replayed).stream());
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).

@@ -2,6 +2,7 @@ package io.pgbaton.failover.evidence;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A node's latest heartbeat, the time at which it was read, and how long the node has been in that condition.
 /// `wal` is the last position that the node reported, since a stopped server reports none.
 /// Every other heartbeat that this service has read from the node was sent before `earlierSentBy`, which is null if
-/// there is none.
+/// there is none. `replayed` is the furthest position that it has reported as a standby.
 public record LastHeartbeat(
         Heartbeat heartbeat,
         MonotonicTime at,
@@ -18,7 +19,8 @@ public record LastHeartbeat(
         MonotonicTime since,
         Heartbeat.@Nullable Wal wal,
         WriteHistory writes,
-        @Nullable MonotonicTime earlierSentBy) {
+        @Nullable MonotonicTime earlierSentBy,
+        @Nullable PrimaryPosition replayed) {
 
     /// Far above any `hang_timeout`. Larger values are clamped to prevent an overflow.
     private static final long MAX_WAIT_MILLIS = 3_600_000;
@@ -31,7 +33,8 @@ public record LastHeartbeat(
                 now,
                 heartbeat.server().wal(),
                 WriteHistory.first(now),
-                null);
+                null,
+                PrimaryPosition.replayedIn(heartbeat).orElse(null));
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
@@ -44,12 +47,33 @@ public record LastHeartbeat(
                 hasConditionOf(next) ? since : now,
                 reported == null ? wal : reported,
                 writes.then(heartbeat, next, now),
-                at);
+                at,
+                replayedWith(next));
     }
 
     LastHeartbeat repeated(Heartbeat next, long onTime, MonotonicTime now) {
         return new LastHeartbeat(
-                next, now, condition, since, next.server().wal(), writes.repeated(heartbeat, next, onTime, now), now);
+                next,
+                now,
+                condition,
+                since,
+                next.server().wal(),
+                writes.repeated(heartbeat, next, onTime, now),
+                now,
+                replayedWith(next));
+    }
+
+    /// A restarted server replays from an earlier position, possibly in a newer term. Only a rewind to an earlier
+    /// timeline moves the result back.
+    private @Nullable PrimaryPosition replayedWith(Heartbeat next) {
+        PrimaryPosition known = replayed;
+        return PrimaryPosition.replayedIn(next)
+                .filter(position -> known == null
+                        || (position.term().isAtLeast(known.term())
+                                && position.isBeyond(known.timeline(), known.written()))
+                        || (position.term().isAbove(known.term())
+                                && !position.timeline().equals(known.timeline())))
+                .orElse(known);
     }
 
     /// Whether `next` reports the same condition and upstream.
@@ -59,12 +83,14 @@ public record LastHeartbeat(
 
     /// Uses the position `before` if this heartbeat has none.
     LastHeartbeat withFallbackPosition(Heartbeat.@Nullable Wal before) {
-        return wal == null ? new LastHeartbeat(heartbeat, at, condition, since, before, writes, earlierSentBy) : this;
+        return wal == null
+                ? new LastHeartbeat(heartbeat, at, condition, since, before, writes, earlierSentBy, replayed)
+                : this;
     }
 
     /// Restarts the node's silence without changing its reported state.
     LastHeartbeat readAgainAt(MonotonicTime now) {
-        return new LastHeartbeat(heartbeat, now, condition, since, wal, writes, now);
+        return new LastHeartbeat(heartbeat, now, condition, since, wal, writes, now, replayed);
     }
 
     /// How long the node has been in this condition, according to its heartbeats.

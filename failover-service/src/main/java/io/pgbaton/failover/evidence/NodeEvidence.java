@@ -218,6 +218,12 @@ public record NodeEvidence(
                 : Optional.empty();
     }
 
+    /// Whether the agent is known to be of a release that serves its WAL only as a fenced primary.
+    public boolean withholdsWal() {
+        return description != null
+                && (description.agent() == null || description.agent().suppliesWal() == null);
+    }
+
     /// Whether the agent has announced a clean shutdown.
     public boolean isStopping() {
         return agent().filter(AgentReport::stopping).isPresent();

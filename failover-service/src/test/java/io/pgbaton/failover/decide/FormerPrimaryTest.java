@@ -90,7 +90,7 @@ class FormerPrimaryTest {
         world.get(2).timeline++;
         world.get(3).promotes = false;
         assertThat(world.runUntil(
-                        () -> world.view().isPrimary(new NodeId(3)) && isElectable(N2), Duration.ofSeconds(60)))
+                        () -> world.view().isPrimary(new NodeId(3)) && isElectable(N2), Duration.ofMinutes(2)))
                 .isTrue();
         world.get(3).promotes = true;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(60)))

@@ -3,6 +3,7 @@ package io.pgbaton.failover.decide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -105,17 +106,18 @@ class OpenElectionTest {
     }
 
     @Test
-    void staysHaltedWhenValidationRejectsStandby() {
+    void standbyThatValidationRejectsSuppliesItsWal() {
         world.get(1).lsn += 5000;
         world.get(3).lsn = world.get(1).lsn;
         world.get(3).validationError = "the backup disk is full";
         world.run(Duration.ofSeconds(1));
         loseThePrimary();
-        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, SOON))
-                .isTrue();
 
-        long version = world.view().version();
-        world.run(Duration.ofSeconds(60));
-        assertThat(world.view().version()).isEqualTo(version);
+        assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
+        assertThat(Decision.Tail.sequence(
+                                world.logged(Decision.Promote.class).getLast().tail())
+                        .getLast())
+                .extracting(Decision.Tail::from, Decision.Tail::required)
+                .containsExactly(world.get(3).node, true);
     }
 }

@@ -35,7 +35,7 @@ class RandomWalkTest {
     private static void walkCutOff(long seed) {
         Random random = new Random(seed);
         World world = World.ofNodes(2 + random.nextInt(3));
-        world.afterStep = () -> assertOneWriterAtMost(world, seed);
+        world.afterStep = () -> afterStep(world, seed);
         List<ScriptedAgent> agents = new ArrayList<>(world.agents.values());
         for (int turn = 0; turn < 40; turn++) {
             ScriptedAgent agent = agents.get(random.nextInt(agents.size()));
@@ -44,7 +44,7 @@ class RandomWalkTest {
                 case 3, 4 -> agent.peersCut = true;
                 case 5 -> agent.crash();
                 case 6 -> world.restartService();
-                case 7 -> agent.lsn += random.nextInt(900);
+                case 7 -> agent.lsn += agent.isPrimary() ? random.nextInt(900) : 0;
                 default -> heal(agent);
             }
             world.run(Duration.ofMillis(100 + random.nextInt(3000)));
@@ -63,7 +63,7 @@ class RandomWalkTest {
     void keepsInvariantsAndRecoversAfterFaultsStop(long seed) {
         Random random = new Random(seed);
         World world = World.ofNodes(3);
-        world.afterStep = () -> assertOneWriterAtMost(world, seed);
+        world.afterStep = () -> afterStep(world, seed);
         for (int turn = 0; turn < 120; turn++) {
             injectFault(world, random);
             world.run(Duration.ofMillis(100 + random.nextInt(3000)));
@@ -100,7 +100,7 @@ class RandomWalkTest {
                 world.run(Duration.ofMillis(random.nextInt(70_000)));
                 world.kafkaDown = false;
             }
-            case 6 -> agent.lsn += random.nextInt(900);
+            case 6 -> agent.lsn += agent.isPrimary() ? random.nextInt(900) : 0;
             default -> heal(agent);
         }
     }
@@ -112,6 +112,16 @@ class RandomWalkTest {
         agent.peersCut = false;
         if (agent.state != ServerState.RUNNING) {
             agent.startAsStandby();
+        }
+    }
+
+    /// Scripted servers are never rewound, so the primary stays ahead of them, as a real one does.
+    private static void afterStep(World world, long seed) {
+        assertOneWriterAtMost(world, seed);
+        for (ScriptedAgent primary : world.agents.values()) {
+            if (primary.isPrimary()) {
+                world.agents.values().forEach(other -> primary.lsn = Math.max(primary.lsn, other.lsn));
+            }
         }
     }
 

@@ -175,6 +175,17 @@ class RequestedNodeTest {
         assertThat(world.count(EventKind.FAILOVER_PROMOTE)).isOne();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void excludedNodeSuppliesItsWal(Exclusion exclusion) {
+        exclude(exclusion);
+        losePrimaryAheadOf(2);
+        assertThat(world.isSteady(2)).isTrue();
+        assertThat(world.logged(Decision.Promote.class).getLast().tail())
+                .extracting(Decision.Tail::from, Decision.Tail::required)
+                .containsExactly(THIRD, true);
+    }
+
     @Test
     void failedSwitchoverKeepsLagLimit() {
         world.get(1).lsn += 5000;
@@ -182,7 +193,7 @@ class RequestedNodeTest {
         world.get(3).promotes = true;
         world.run(LONG);
         assertThat(world.agents.values()).noneMatch(ScriptedAgent::isPrimary);
-        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().data()).containsValue("LAG_ABOVE_LIMIT");
+        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().data()).containsValue("LAG_ABOVE_LIMIT");
     }
 
     @Test
@@ -235,8 +246,10 @@ class RequestedNodeTest {
                 .isTrue();
     }
 
+    /// The third node's agent is too old to supply its WAL, which the second would otherwise copy.
     private void haltWithCompleteCopyOnThird(Exclusion exclusion) {
         exclude(exclusion);
+        world.get(3).earlierRelease = true;
         losePrimaryAheadOf(2);
         assertThat(world.phase()).isInstanceOf(Phase.Halted.class);
     }

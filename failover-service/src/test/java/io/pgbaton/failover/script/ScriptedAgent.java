@@ -198,7 +198,8 @@ public final class ScriptedAgent {
                                                 .toList(),
                                         0,
                                         standbyCluster,
-                                        otherManager),
+                                        otherManager,
+                                        true),
                         fitness()));
     }
 

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +14,31 @@ import org.jspecify.annotations.Nullable;
 /// A node that promised the election's term, with its final WAL position. `refused` is true if its
 /// `failover_validation_command` rejected it, in which case it is not promoted automatically.
 /// `reserve` is true if only an administrator's request makes it a candidate (rule P6). `defect` is why it is
-/// unfit to be the primary (rule P7).
+/// unfit to be the primary (rule P7). `resumes` is true for a node that was the primary, to which neither priority 0
+/// nor `failover=manual` applies.
 public record Candidate(
         NodeId node,
         NodeProfile profile,
         FreezeAnswer.Position position,
         boolean refused,
         boolean reserve,
-        @Nullable Defect defect) {
+        @Nullable Defect defect,
+        boolean resumes) {
+
+    /// Orders the candidates by the end of their WAL.
+    public static final Comparator<Candidate> BY_POSITION = Comparator.comparing(
+                    (Candidate candidate) -> candidate.position().timeline())
+            .thenComparing(Candidate::furthest);
+
+    public Candidate(
+            NodeId node,
+            NodeProfile profile,
+            FreezeAnswer.Position position,
+            boolean refused,
+            boolean reserve,
+            @Nullable Defect defect) {
+        this(node, profile, position, refused, reserve, defect, false);
+    }
 
     public Candidate(NodeId node, NodeProfile profile, FreezeAnswer.Position position) {
         this(node, profile, position, false, false, null);
@@ -56,11 +74,5 @@ public record Candidate(
 
     public boolean isOnNewerTimelineThan(Candidate other) {
         return position.timeline().compareTo(other.position.timeline()) > 0;
-    }
-
-    /// Whether this node has a newer timeline than `other`, or over `margin` bytes more WAL on the same one.
-    public boolean isAheadOf(Candidate other, long margin) {
-        return isOnNewerTimelineThan(other)
-                || (!other.isOnNewerTimelineThan(this) && furthest().bytesAheadOf(other.furthest()) > margin);
     }
 }

@@ -6,11 +6,13 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Ranks the nodes that promised (rule F5) by newest timeline, furthest LSN, fitness, least WAL to replay, priority,
 /// the old primary's location and lowest node ID.
@@ -32,6 +34,21 @@ public record CandidateRanking(
         this(maximumLag, knownEnd, location, initiator, Map.of());
     }
 
+    /// Also excludes the `avoided` candidates, unless no other one of `promised` can be chosen.
+    public CandidateRanking avoiding(Predicate<Candidate> avoided, Disqualification why, List<Candidate> promised) {
+        Map<NodeId, Disqualification> more = new HashMap<>(excluded);
+        promised.stream()
+                .filter(candidate -> avoided.test(candidate)
+                        && disqualification(candidate, promised).isEmpty())
+                .forEach(candidate -> more.put(candidate.node(), why));
+        CandidateRanking narrower = new CandidateRanking(maximumLag, knownEnd, location, initiator, more);
+        return promised.stream()
+                        .anyMatch(candidate ->
+                                narrower.disqualification(candidate, promised).isEmpty())
+                ? narrower
+                : this;
+    }
+
     public RankingResult rank(List<Candidate> promised) {
         List<Candidate> ranked = promised.stream().sorted(order()).toList();
         List<Candidate> eligible = ranked.stream()
@@ -46,9 +63,9 @@ public record CandidateRanking(
     }
 
     private Comparator<Candidate> order() {
-        return Comparator.comparing(
-                        (Candidate candidate) -> candidate.position().timeline(), Comparator.reverseOrder())
-                .thenComparing(Candidate::furthest, Comparator.reverseOrder())
+        return Candidate.BY_POSITION
+                .reversed()
+                .thenComparing(Candidate::resumes)
                 .thenComparing(Candidate::reserve)
                 .thenComparing(Candidate::impact)
                 .thenComparing(ReplayBacklog::of)
@@ -83,10 +100,11 @@ public record CandidateRanking(
         if (exclusion != null) {
             return Optional.of(exclusion);
         }
-        if (isAutomatic() && candidate.profile().election().priority() == 0) {
+        boolean restricted = isAutomatic() && !candidate.resumes();
+        if (restricted && candidate.profile().election().priority() == 0) {
             return Optional.of(Disqualification.PRIORITY_ZERO);
         }
-        if (isAutomatic() && !candidate.profile().election().automatic()) {
+        if (restricted && !candidate.profile().election().automatic()) {
             return Optional.of(Disqualification.MANUAL);
         }
         if (candidate.position().timeline().compareTo(newest(all)) < 0) {
@@ -137,6 +155,9 @@ public record CandidateRanking(
         if (all.contains(Disqualification.NOT_SYNCHRONOUS)) {
             return Reason.SYNCHRONOUS_QUORUM_MISSING;
         }
+        if (all.contains(Disqualification.RESTORED)) {
+            return Reason.PRIMARY_BEHIND;
+        }
         return all.contains(Disqualification.MANUAL) ? Reason.FAILOVER_MANUAL : Reason.NO_CANDIDATE;
     }
 
@@ -166,6 +187,12 @@ public record CandidateRanking(
                     case NOT_SYNCHRONOUS -> "may lack acknowledged commits";
                     case LAG_UNKNOWN -> "is behind by an unknown amount";
                     case REFUSED_BY_VALIDATION -> "was refused by failover_validation_command";
+                    case NOT_ELECTABLE -> "is not electable at the moment";
+                    case RESTORED -> "lacks WAL that it had written";
+                    case FAILED_BEFORE -> "was chosen earlier, but its promotion failed";
+                    case OUTGOING -> "is the outgoing primary";
+                    case ASYNCHRONOUS -> "is not a synchronous standby";
+                    case UNFIT -> Objects.requireNonNull(candidate.defect()).cause();
                     case EVACUATED -> "is evacuated";
                     case STANDBY_SITE -> "is at the standby site";
                     case PROMOTION_BLOCKED -> "cannot be promoted by its agent";
@@ -187,6 +214,9 @@ public record CandidateRanking(
         if (initiator instanceof ElectionInitiator.ByOperator(NodeId to)
                 && winner.node().equals(to)) {
             return "was not the requested node";
+        }
+        if (candidate.resumes() && !winner.resumes()) {
+            return "was the primary and has no additional WAL";
         }
         if (candidate.reserve() && !winner.reserve()) {
             return "is not electable and has no additional WAL";

@@ -22,7 +22,16 @@ public enum Disqualification {
     /// The node's agent reports that it is unable to promote its server.
     PROMOTION_BLOCKED,
     EVACUATED,
-    STANDBY_SITE;
+    STANDBY_SITE,
+    /// The node holds WAL for the candidates, but is not one of them.
+    NOT_ELECTABLE,
+    /// The old primary lacks WAL that it had written (rule E1).
+    RESTORED,
+    /// The following reasons apply only while another node can be chosen.
+    FAILED_BEFORE,
+    OUTGOING,
+    ASYNCHRONOUS,
+    UNFIT;
 
     /// Returns the operator's order that excludes a standby (rules P4, P5).
     public static Optional<Disqualification> byOrders(ClusterView view, NodeId node, boolean switchesSite) {

@@ -20,6 +20,15 @@ public sealed interface ElectionInitiator {
     /// `to` is the requested node, or null for the best candidate.
     record ByOperator(@Nullable NodeId to) implements ElectionInitiator {}
 
+    /// The election after a failed promotion is automatic, as is the switchover at a shutdown.
+    static ElectionInitiator of(Phase.Freezing freezing) {
+        boolean operator = freezing.cause() == Reason.SWITCHOVER_REQUESTED || isEmergency(freezing);
+        Phase.Switchover switchover = freezing.switchover();
+        return operator && switchover != null && !isShutdown(switchover)
+                ? new ByOperator(switchover.to())
+                : new Automatic();
+    }
+
     /// Whether an administrator has requested this election to replace a lost primary.
     static boolean isEmergency(Phase.Freezing freezing) {
         return freezing.cause() == Reason.CHOSEN_BY_OPERATOR || freezing.cause() == Reason.LOSS_ACCEPTED;

@@ -83,6 +83,7 @@ public enum Reason {
     EMERGENCY_PROMOTION("an administrator promoted the node on its host, without the failover service"),
     CLUSTER_DETACHED("an administrator detached the cluster"),
     CLUSTER_ATTACHED("pgbaton manages the cluster again"),
+    PRIMARY_BEHIND("the old primary lacks WAL that it had written, so its data was restored or reverted"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 
 /// The result of the failover service's ranking for the standbys' last heartbeats, if the primary's host failed.
 ///
@@ -33,14 +34,13 @@ record Successor(Reason reason, Optional<Candidate> best, boolean lossless, Opti
                 .filter(member -> member.electable() || sets.stream().anyMatch(set -> set.has(member.node())))
                 .flatMap(member -> response(now, member).stream())
                 .toList();
-        CommitProof proof = new CommitProof(sets, voters);
+        CommitProof proof =
+                new CommitProof(sets, voters.stream().map(Candidate::node).collect(Collectors.toSet()));
         Map<NodeId, Disqualification> excluded = new HashMap<>();
         for (Candidate voter : voters) {
             Disqualification.byOrders(view, voter.node(), false)
                     .or(() -> now.node(voter.node()).promotionBlocker().map(_ -> Disqualification.PROMOTION_BLOCKED))
-                    .or(() -> proof.excludesAtAnyPosition(voter)
-                            ? Optional.of(Disqualification.NOT_SYNCHRONOUS)
-                            : Optional.empty())
+                    .or(() -> proof.isMissing() ? Optional.of(Disqualification.NOT_SYNCHRONOUS) : Optional.empty())
                     .ifPresent(why -> excluded.put(voter.node(), why));
         }
         String location = view.primary()
@@ -48,7 +48,11 @@ record Successor(Reason reason, Optional<Candidate> best, boolean lossless, Opti
                 .map(profile -> profile.election().location())
                 .orElse("");
         LongFunction<CandidateRanking> ranking = limit -> new CandidateRanking(
-                limit, now.primaryWritten(), location, new ElectionInitiator.Automatic(), excluded);
+                        limit, now.primaryWritten(), location, new ElectionInitiator.Automatic(), excluded)
+                .avoiding(
+                        voter -> sets.stream().anyMatch(set -> !set.has(voter.node())),
+                        Disqualification.ASYNCHRONOUS,
+                        voters);
         CandidateRanking rules = ranking.apply(sets.isEmpty() ? maximumLag : Long.MAX_VALUE);
         RankingResult result = rules.rank(voters);
         // Heartbeats are not simultaneous, so under load every standby leads at times.

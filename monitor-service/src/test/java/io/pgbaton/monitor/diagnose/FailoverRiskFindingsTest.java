@@ -228,18 +228,26 @@ class FailoverRiskFindingsTest {
     }
 
     @Test
-    void synchronousClusterNeedsQuorumAndPromotableSynchronousStandby() {
+    void synchronousClusterNeedsQuorum() {
         ClusterPolicy either = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(N2.id(), N3.id())));
+
+        ClusterReadiness readiness =
+                readiness(healthy.with(view(either)).with(N3.withState(2, ServerState.CRASHED), NOW));
+
+        assertThat(readiness.reasons().getFirst().finding()).isEqualTo("synchronous_successor_missing");
+        assertThat(readiness.score()).isZero();
+        assertThat(readiness.expectedMillis()).isNull();
+    }
+
+    @Test
+    void asynchronousStandbyTakesOverIfTheSynchronousOneCanOnlySupplyWal() {
         ClusterPolicy onlyN2 = ClusterPolicy.NONE.with(new ClusterPolicy.Synchronous(1, List.of(N2.id())));
 
-        assertThat(List.of(
-                        healthy.with(view(either)).with(N3.withState(2, ServerState.CRASHED), NOW),
-                        healthy.with(view(onlyN2)).with(N2.blocked(slots(), NO_PRIVILEGE), NOW)))
-                .map(FailoverRiskFindingsTest::readiness)
-                .allSatisfy(readiness -> {
-                    assertThat(readiness.reasons().getFirst().finding()).isEqualTo("synchronous_successor_missing");
-                    assertThat(readiness.score()).isZero();
-                    assertThat(readiness.expectedMillis()).isNull();
-                });
+        ClusterReadiness readiness = readiness(healthy.with(view(onlyN2)).with(N2.blocked(slots(), NO_PRIVILEGE), NOW));
+
+        assertThat(readiness.reasons())
+                .extracting(ClusterReadiness.Reason::finding)
+                .doesNotContain("synchronous_successor_missing");
+        assertThat(readiness.expectedMillis()).isNotNull();
     }
 }

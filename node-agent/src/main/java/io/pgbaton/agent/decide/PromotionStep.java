@@ -4,7 +4,9 @@ import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Term;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The next step toward a writable server (rules F7, L1c, L5, L6, F9, F10). After each step, the caller takes a new
 /// snapshot and requests the next one. The same inputs always yield the same step.
@@ -16,7 +18,7 @@ public sealed interface PromotionStep {
     /// Stops, because a newer decision arrived before the lease began.
     record Yield() implements PromotionStep {}
 
-    /// Fetches the remaining WAL from the old primary's disk (rule F5a).
+    /// Fetches the remaining WAL from another member's disk (rule F5a).
     record FetchTail(Decision.Tail tail) implements PromotionStep {}
 
     /// Records the promise on disk, then calls [LeaseClock#lead].
@@ -48,13 +50,6 @@ public sealed interface PromotionStep {
     /// is pending.
     record Fail(String reason) implements PromotionStep {}
 
-    /// The state of fetching the WAL tail.
-    enum TailFetch {
-        NOT_YET,
-        COMPLETE,
-        MISSED
-    }
-
     /// The state of `pre_promote_command`. It counts as passed on a node that has none.
     enum Hook {
         PENDING,
@@ -62,32 +57,37 @@ public sealed interface PromotionStep {
         FAILED
     }
 
-    /// The progress of one promote command. `armed` is the term in the lease file.
-    record Progress(TailFetch tail, Term armed, boolean called, boolean writable, boolean timedOut, Hook hook) {
-        public static final Progress NONE =
-                new Progress(TailFetch.NOT_YET, Term.NONE, false, false, false, Hook.PASSED);
+    /// The progress of one promote command. `tails` has the outcome of each WAL tail that was fetched. `armed` is the
+    /// term in the lease file.
+    record Progress(List<Boolean> tails, Term armed, boolean called, boolean writable, boolean timedOut, Hook hook) {
+        public static final Progress NONE = new Progress(List.of(), Term.NONE, false, false, false, Hook.PASSED);
 
         public Progress withHook(Hook state) {
-            return new Progress(tail, armed, called, writable, timedOut, state);
+            return new Progress(tails, armed, called, writable, timedOut, state);
         }
 
         public Progress withTail(boolean complete) {
             return new Progress(
-                    complete ? TailFetch.COMPLETE : TailFetch.MISSED, armed, called, writable, timedOut, hook);
+                    Stream.concat(tails.stream(), Stream.of(complete)).toList(),
+                    armed,
+                    called,
+                    writable,
+                    timedOut,
+                    hook);
         }
 
         public Progress armedFor(Term term) {
-            return new Progress(tail, term, called, writable, timedOut, hook);
+            return new Progress(tails, term, called, writable, timedOut, hook);
         }
 
         public Progress withCall() {
-            return new Progress(tail, armed, true, writable, timedOut, hook);
+            return new Progress(tails, armed, true, writable, timedOut, hook);
         }
 
         /// Records the server's state and whether the current timeout has passed: the claim timeout before
         /// `pg_promote` is called, and `promote_check_timeout` without progress after it.
         public Progress withObservation(boolean nowWritable, boolean deadlinePassed) {
-            return new Progress(tail, armed, called, nowWritable, deadlinePassed, hook);
+            return new Progress(tails, armed, called, nowWritable, deadlinePassed, hook);
         }
     }
 
@@ -113,12 +113,13 @@ public sealed interface PromotionStep {
         if (snapshot.log().supersedes(term)) {
             return begun ? new Abandon("a newer election superseded the promotion") : new Yield();
         }
-        Decision.Tail tail = command.tail();
-        if (tail != null && !progress.writable()) {
-            if (progress.tail() == TailFetch.NOT_YET) {
+        List<Decision.Tail> tails = progress.writable() ? List.of() : Decision.Tail.sequence(command.tail());
+        for (int index = 0; index < tails.size(); index++) {
+            Decision.Tail tail = tails.get(index);
+            if (index == progress.tails().size()) {
                 return new FetchTail(tail);
             }
-            if (progress.tail() == TailFetch.MISSED && tail.required()) {
+            if (tail.required() && !progress.tails().get(index)) {
                 return new Abandon("the WAL tail of node " + tail.from() + " is required but could not be fetched");
             }
         }

@@ -147,7 +147,8 @@ public final class ElectionResponder {
         steps.stepDone(FreezeAnswer.Step.VALIDATION);
         cluster.reports()
                 .report(answer.after(steps.finish())
-                        .withPrimaryPosition(cluster.leases().facts().position()));
+                        .withPrimaryPosition(cluster.leases().facts().position())
+                        .withReplacedData(server.state().isReplaced()));
         answered = move.asked();
         cluster.heartbeats().publish();
         return MoveResult.DONE;

@@ -209,14 +209,20 @@ public final class Promotion {
             }
         }
 
-        private void fetch(Decision.Tail tail) {
-            WalTailFetch.Result fetched = WalTailFetch.run(
-                    server, cluster, command.term(), tail, standby().end());
+        /// A tail extends to the end of a page, so the next one starts at the last complete record.
+        private void fetch(Decision.Tail tail) throws SQLException, IOException {
+            PreopenedSession.Open open = standby().session().open();
+            FreezeAnswer.Position from = fetchedBytes == 0
+                    ? standby().end()
+                    : open.walEnd().read(server, open.query(), cluster.heartbeats()::publish);
+            WalTailFetch.Result fetched = WalTailFetch.run(server, cluster, command.term(), tail, from);
             details.append("; ").append(fetched.message());
             data.putAll(fetched.data());
             progress = progress.withTail(fetched.complete());
             claimDeadline = nextClaimDeadline();
-            fetchedBytes = fetched.bytes();
+            fetchedBytes = Math.max(
+                    fetchedBytes, from.furthest().bytesAheadOf(standby().end().furthest()) + fetched.bytes());
+            data.computeIfPresent("tail_bytes", (_, _) -> Long.toString(fetchedBytes));
             if (!fetched.complete()) {
                 repeatPromise(List.of(new FreezeAnswer.Took(FreezeAnswer.Step.FAILED_TAIL_FETCH.key(), 0)));
             } else if (fetched.bytes() > 0) {
@@ -255,6 +261,8 @@ public final class Promotion {
                 cluster.leases().facts().storeView(cluster.decisions());
             }
             claimDeadline = nextClaimDeadline();
+            // The election has established that this node has every commit.
+            server.state().markProven();
             cluster.durable().change(standing -> standing.promise(command.term()));
             LeaseClock.Leadership leadership = LeaseClock.Leadership.of(
                     command.term(), view, server.config().node().id());

@@ -32,7 +32,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/// Fetches the WAL that remains on the old primary's disk and appends it to the local WAL (rule F5a). Recovery
+/// Fetches the WAL that remains on another member's disk and appends it to the local WAL (rule F5a). Recovery
 /// rereads `pg_wal` before it completes a promotion, so no restart is needed.
 public final class WalTailFetch {
 
@@ -95,13 +95,13 @@ public final class WalTailFetch {
                 from = new Lsn(position.furthest().bytes() + appended);
             } while (from.equals(until));
         } catch (IOException | IllegalArgumentException e) {
-            return failed(ServerContext.oneLine(e));
+            return failed(nameOf(tail.from()), ServerContext.oneLine(e));
         }
         return new Result(
                 true,
                 onlyPadding
-                        ? "no WAL of the old primary was missing"
-                        : "fetched " + appended + " more bytes of WAL from the old primary's disk",
+                        ? "no WAL of " + nameOf(tail.from()) + " was missing"
+                        : "fetched " + appended + " more bytes of WAL from " + nameOf(tail.from()) + "'s disk",
                 Map.of("tail_bytes", Long.toString(appended)));
     }
 
@@ -206,10 +206,18 @@ public final class WalTailFetch {
         }
     }
 
-    private Result failed(String reason) {
+    private String nameOf(NodeId source) {
+        return view.reign()
+                .held()
+                .filter(last -> !last.node().equals(source))
+                .map(_ -> view.nameOf(source))
+                .orElse("the old primary");
+    }
+
+    private Result failed(String source, String reason) {
         return new Result(
                 false,
-                "failed to fetch the remaining WAL from the old primary (" + reason + ")",
+                "failed to fetch the remaining WAL from " + source + " (" + reason + ")",
                 appended == 0
                         ? Map.of("tail_failed", reason)
                         : Map.of("tail_failed", reason, "tail_bytes", Long.toString(appended)));

@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Serves `/wal?from=0/5000060`: the tail of a fenced node's WAL, read from disk (rule F5a).
+/// Serves `/wal?from=0/5000060`: the tail of this node's WAL, read from disk (rule F5a).
 ///
-/// Only a fenced node serves its WAL, and only for its latest timeline; otherwise the data would not be the final
-/// tail. WAL contains table data, so the caller must authenticate as a member of the cluster.
+/// A node serves its WAL only while it cannot write more of its own, and only for its latest timeline. WAL contains
+/// table data, so the caller must authenticate as a member of the cluster.
 final class WalTailEndpoint {
 
     private final AgentConfig config;
@@ -44,7 +44,9 @@ final class WalTailEndpoint {
         }
         Heartbeat.Standing standing = heartbeat.standing();
         boolean fenced = standing.term().isAbove(Term.NONE) && heartbeat.releases(standing.term());
-        if (!fenced || heartbeat.servesAs(Role.PRIMARY)) {
+        boolean standby =
+                heartbeat.servesAs(Role.STANDBY) || standing.promised().isAbove(standing.term());
+        if (!(fenced || standby) || heartbeat.servesAs(Role.PRIMARY)) {
             return WebResponse.text(409, "this node is not fenced\n");
         }
         try {

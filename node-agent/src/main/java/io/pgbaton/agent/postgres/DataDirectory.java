@@ -150,7 +150,12 @@ public final class DataDirectory {
     /// Like [#highestTimeline], but empty for a base backup that was never started, whose control file describes
     /// another server.
     public Optional<Timeline> lastLocalTimeline() {
-        return Files.exists(path.resolve("backup_label")) ? Optional.empty() : highestTimeline();
+        return isUnstartedBackup() ? Optional.empty() : highestTimeline();
+    }
+
+    /// Whether the files come from a base backup or a rewind, and no server has been started on them.
+    public boolean isUnstartedBackup() {
+        return Files.exists(path.resolve("backup_label"));
     }
 
     /// Reads the history of `timeline`. Without a history file, the result has no ancestors.

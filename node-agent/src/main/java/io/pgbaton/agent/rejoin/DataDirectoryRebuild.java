@@ -213,6 +213,7 @@ final class DataDirectoryRebuild {
             }
             Cloner.Leftover found = copier.recoverInterrupted();
             if (found == Cloner.Leftover.COMPLETE) {
+                server.state().markReplaced();
                 lineage.forget();
                 preservedFiles.discard();
                 server.state().markRebuilt();
@@ -248,6 +249,7 @@ final class DataDirectoryRebuild {
             report.started(purpose);
             Postgres.Outcome outcome = work.run();
             if (outcome.done()) {
+                server.state().markReplaced();
                 lineage.forget();
                 server.state().markRebuilt();
             }

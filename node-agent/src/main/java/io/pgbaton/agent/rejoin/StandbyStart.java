@@ -73,6 +73,9 @@ final class StandbyStart {
             if (problem.isPresent()) {
                 return MoveResult.failed(problem.get());
             }
+            if (server.directory().isUnstartedBackup()) {
+                server.state().markReplaced();
+            }
             server.postgres().configure(replicationSettings.required(server.isRestoring()));
             switch (source) {
                 case Move.AsConfigured _ -> {}

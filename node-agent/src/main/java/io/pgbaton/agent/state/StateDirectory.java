@@ -29,6 +29,7 @@ public final class StateDirectory implements AutoCloseable {
 
     private static final String CLONED = "cloned";
     private static final String CATCHING_UP = "catching-up";
+    private static final String REPLACED = "replaced";
 
     private final Path path;
     private final InstallationFile.Start start;
@@ -239,6 +240,21 @@ public final class StateDirectory implements AutoCloseable {
 
     public void markCaughtUp() throws IOException {
         DurableFiles.delete(path.resolve(CATCHING_UP));
+    }
+
+    /// Whether the data directory was replaced, and may lack commits that this node has confirmed (rule E2).
+    public boolean isReplaced() {
+        return Files.exists(path.resolve(REPLACED));
+    }
+
+    public void markReplaced() throws IOException {
+        DurableFiles.replace(path.resolve(REPLACED), "");
+    }
+
+    public void markProven() throws IOException {
+        if (isReplaced()) {
+            DurableFiles.delete(path.resolve(REPLACED));
+        }
     }
 
     private Path marker() {

@@ -14,6 +14,7 @@ public final class StoredFacts {
 
     private final LeaseStore store;
     private final AtomicReference<@Nullable PrimaryPosition> position;
+    private final AtomicReference<@Nullable PrimaryPosition> fresh = new AtomicReference<>();
     private volatile Optional<ClusterView> view;
     private @Nullable PrimaryPosition storedPosition;
 
@@ -45,6 +46,12 @@ public final class StoredFacts {
 
     public void notePosition(PrimaryPosition published) {
         position.updateAndGet(published::orLater);
+        fresh.set(published);
+    }
+
+    /// Returns the position that was published since the previous call, if any.
+    public @Nullable PrimaryPosition takeFreshPosition() {
+        return fresh.getAndSet(null);
     }
 
     /// Stores the position, unless the local WAL already shows that the primary reached it.

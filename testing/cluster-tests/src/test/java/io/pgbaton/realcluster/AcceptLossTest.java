@@ -7,7 +7,6 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
-import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import java.util.List;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// The primary's host is lost while the only voter lags and the standby site has every commit (rules F12, P6).
+/// The primary's host and the only voter are lost while the standby site has every commit (rules F12, P6).
 @Tag("operations")
 class AcceptLossTest {
 
@@ -35,39 +34,29 @@ class AcceptLossTest {
                         sandbox.view().member(new NodeId(3)).orElseThrow().electable())
                 .isFalse());
 
-        losePrimaryWhileVoterLags(fleet, cluster.nodes());
-        eventually(() -> assertThat(sandbox.view().phase()).isInstanceOf(Phase.Halted.class));
-        assertThat(sandbox.pgbaton("standby", "switchover", "--cluster", "orders", "--to", "n2")
+        losePrimaryAndVoter(fleet, cluster.nodes());
+        eventually(() -> assertThat(sandbox.view().phase()).isInstanceOf(Phase.Freezing.class));
+        assertThat(sandbox.pgbaton("cluster", "accept-loss", "orders", "--to-node-id", "3")
                         .errors())
-                .contains("a switchover could lose data");
+                .contains("--unreachable-stopped");
+
         sandbox.succeeds("cluster accept-loss orders --to-node-id 3 --unreachable-stopped");
 
         assertThat(fleet.servers().requirePrimary(cluster)).isEqualTo(remote);
         assertThat(number(remote, ROWS)).isEqualTo(1000);
+        fleet.host(cluster.nodes().get(1)).start();
         eventually(() -> assertThat(number(cluster.nodes().get(1), ROWS)).isEqualTo(1000));
     }
 
-    private static void losePrimaryWhileVoterLags(Fleet fleet, List<NodePlan> nodes) {
-        NodePlan primary = nodes.getFirst();
-        long sender = number(primary, "SELECT pid FROM pg_stat_replication WHERE application_name = 'n2'");
-        long receiver = number(nodes.get(1), "SELECT pid FROM pg_stat_wal_receiver");
-        Signal.STOP.sendTo(List.of(sender, receiver));
-        try {
-            fleet.servers()
-                    .execute(
-                            primary,
-                            "postgres",
-                            List.of(
-                                    "SELECT pg_logical_emit_message(true, 'test', repeat('x', 40000000))",
-                                    "CREATE TABLE paid AS SELECT generate_series(1, 1000) AS id"));
-            eventually(() -> assertThat(number(nodes.getLast(), ROWS)).isEqualTo(1000));
-            eventually(() -> assertThat(
-                            sandbox.pgbaton("cluster", "what-if", "orders").output())
-                    .contains("above the limit"));
-            fleet.host(primary).kill(FaultTarget.HOST);
-        } finally {
-            Signal.CONT.sendTo(receiver);
-        }
+    private static void losePrimaryAndVoter(Fleet fleet, List<NodePlan> nodes) {
+        fleet.servers()
+                .execute(
+                        nodes.getFirst(),
+                        "postgres",
+                        List.of("CREATE TABLE paid AS SELECT generate_series(1, 1000) AS id"));
+        eventually(() -> assertThat(number(nodes.getLast(), ROWS)).isEqualTo(1000));
+        fleet.host(nodes.getFirst()).kill(FaultTarget.HOST);
+        fleet.host(nodes.get(1)).kill(FaultTarget.HOST);
     }
 
     private static long number(NodePlan node, String sql) {

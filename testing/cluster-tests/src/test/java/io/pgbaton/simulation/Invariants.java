@@ -128,23 +128,33 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     /// its margin.
     public void promotedManually(NodeId node, int incarnation) {
         manualPromotions.put(node, incarnation);
-        losses.tampered();
     }
 
     /// Records that an administrator has accepted the loss of commits and of synchronous standbys (rule T2).
     public void promotedInEmergency() {
         strict = false;
-        losses.tampered();
+        losses.acceptNextLoss();
     }
 
-    /// Records that a standby's data directory was replaced with an old backup.
-    public void backupRestored() {
-        losses.tampered();
+    /// Records that an administrator has changed the synchronous mode.
+    public void synchronousModeChanged(SynchronousRules.Mode mode) {
+        strict &= mode == SynchronousRules.Mode.STRICT;
+        losses.protectCommits(mode != SynchronousRules.Mode.OFF);
+    }
+
+    /// Records that a node's data went back to `kept` without pgbaton's knowledge.
+    public void dataReverted(NodeId node, Wal kept) {
+        losses.reverted(node, kept);
+    }
+
+    /// Whether the node that last accepted writes still has all of them, so that it is a safe candidate.
+    public boolean isLastWriterIntact() {
+        return losses.isPrimaryIntact();
     }
 
     /// Records that an operator restored, upgraded or discarded a data directory.
-    public void dataReplaced() {
-        losses.replaced();
+    public void dataReplaced(NodeId node) {
+        losses.replaced(node);
     }
 
     /// Records that a node's state directory or data directory was replaced with an older copy.
@@ -246,8 +256,11 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
     }
 
     @Override
-    public void rescued(NodeId node, Term term, Wal tail) {
-        rescue.put(node, new Tail(term, tail, hostOf(node).server().program().incarnation()));
+    public void rescued(NodeId node, NodeId source, Term term, Wal tail) {
+        if (lastWriter.equals(Optional.of(source))) {
+            rescue.put(
+                    node, new Tail(term, tail, hostOf(node).server().program().incarnation()));
+        }
     }
 
     @Override
@@ -275,6 +288,9 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         }
         if (byHandNow) {
             excuse(node, scheduler.now() + guardMargin);
+            if (call == null) {
+                losses.promotedManually(server.files().wal);
+            }
         }
         if (promoted
                 && saved != null

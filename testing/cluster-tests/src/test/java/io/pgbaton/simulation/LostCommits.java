@@ -2,6 +2,8 @@ package io.pgbaton.simulation;
 
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.simulation.postgres.Wal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,10 @@ final class LostCommits {
     private @Nullable Wal confirmed;
     private @Nullable Wal origin;
     private boolean asynchronous;
-    private boolean tampered;
+    private final List<Wal> manualTimelines = new ArrayList<>();
+    private boolean protects = true;
+    private boolean accepted;
+    private boolean restored;
     private boolean replaced;
     private long reported;
     private long reportedAtCall;
@@ -50,20 +55,46 @@ final class LostCommits {
             acknowledged = record;
             asynchronous = !byStandbys;
         }
-        if (byStandbys) {
+        if (byStandbys && protects) {
             confirmed = record;
         }
     }
 
-    /// Records that a standby was promoted manually or restored from a backup, so its confirmations and WAL
-    /// position prove nothing.
-    void tampered() {
-        tampered = true;
+    /// Records the first record of a timeline that was opened manually. It excuses only a promotion on that timeline.
+    void promotedManually(Wal first) {
+        manualTimelines.add(first);
+    }
+
+    void acceptNextLoss() {
+        accepted = true;
+    }
+
+    /// Without synchronous mode, the commits that standbys confirmed earlier have no special protection.
+    void protectCommits(boolean now) {
+        protects = now;
+        confirmed = now ? confirmed : null;
+    }
+
+    /// Excuses the commits that this node may have confirmed or acknowledged after `kept`.
+    void reverted(NodeId node, Wal kept) {
+        restored = true;
+        confirmed = common(confirmed, kept);
+        if (node.equals(primary)) {
+            replaced = true;
+        }
+    }
+
+    private static @Nullable Wal common(@Nullable Wal one, Wal other) {
+        return one == null || one.until(0) != other.until(0) ? null : one.fork(other);
+    }
+
+    boolean isPrimaryIntact() {
+        return !replaced;
     }
 
     /// Records that an operator replaced a data directory, which may have held the old primary's WAL tail.
-    void replaced() {
-        replaced = true;
+    void replaced(NodeId node) {
+        replaced |= node.equals(primary);
     }
 
     /// Starts a new history with `log`. The operator has discarded all commits that it lacks (rule C1).
@@ -92,7 +123,8 @@ final class LostCommits {
 
     void promoted(NodeId node, Wal log, Cause cause) {
         Wal received = Objects.requireNonNull(log.previous());
-        if (origin != null && !received.contains(origin) && !origin.contains(received) && !tampered) {
+        boolean excused = accepted || manualTimelines.stream().anyMatch(log::contains);
+        if (origin != null && !received.contains(origin) && !origin.contains(received) && !excused && !restored) {
             throw new Violation("C1: n" + node + " became primary with WAL that the registration had discarded");
         }
         if (origin != null && origin.contains(received)) {
@@ -100,7 +132,7 @@ final class LostCommits {
         }
         Wal safe = confirmed;
         if (safe != null && !log.contains(safe)) {
-            if (cause != Cause.LOSS_ACCEPTED && !tampered) {
+            if (cause != Cause.LOSS_ACCEPTED && !excused) {
                 throw new Violation("S3: n" + node + " became primary without the commit at " + safe.end()
                         + ", which standbys had confirmed: its WAL diverges at "
                         + log.fork(safe).end());
@@ -109,8 +141,11 @@ final class LostCommits {
         }
         Wal last = acknowledged;
         if (last != null && !log.contains(last)) {
-            count(node, log.fork(last), last, cause);
+            count(node, log.fork(last), last, excused || replaced ? Cause.REQUESTED : cause);
         }
+        manualTimelines.removeIf(log::contains);
+        accepted = false;
+        replaced = false;
         primary = node;
         acknowledged = log;
         asynchronous = false;
@@ -119,7 +154,7 @@ final class LostCommits {
     }
 
     private void count(NodeId node, Wal kept, Wal last, Cause cause) {
-        if (cause == Cause.AUTOMATIC_WITH_TAIL && !tampered && !replaced) {
+        if (cause == Cause.AUTOMATIC_WITH_TAIL) {
             throw new Violation("F5a: n" + node + " fetched the old primary's tail and lacks acknowledged commits from "
                     + kept.end() + " to " + last.end());
         }

@@ -6,14 +6,17 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.faults.BusyDatabase;
+import io.pgbaton.simulation.faults.ClusterFeatures;
 import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
+import io.pgbaton.simulation.faults.PrimaryLoss;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,8 @@ public final class RandomWalk {
 
     private static final long MILLION = 1_000_000L;
     private static final Duration RECOVERY = Duration.ofSeconds(150);
+
+    private static final Set<Fault> LOST_STATE = Set.of(Fault.STATE_LOST, Fault.STATE_OLDER, Fault.DISK_REVERTED);
 
     private final long seed;
     private final Set<Mutation> without;
@@ -95,6 +100,9 @@ public final class RandomWalk {
             if (drill.isEmpty() && seed % 7 < 3 && !enabled.contains(Fault.KAFKA_DATA_LOST)) {
                 operate(cluster, faults, shape);
             }
+            if (drill.isEmpty()) {
+                combineFeatures(cluster, faults, shape);
+            }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());
         }
@@ -138,7 +146,7 @@ public final class RandomWalk {
             enabledFaults.add(Fault.AMBUSH);
         }
         // with the log and the state directories both lost, no copy of the view need be left (rule O6)
-        if (enabledFaults.contains(Fault.STATE_LOST) || enabledFaults.contains(Fault.STATE_OLDER)) {
+        if (!Collections.disjoint(enabledFaults, LOST_STATE)) {
             enabledFaults.removeAll(shape.percent(50) ? Set.of(Fault.KAFKA_DATA_LOST) : lostState(enabledFaults));
         }
         // not covered: records of the lost log that are replayed into the new one while their signatures are fresh
@@ -149,7 +157,7 @@ public final class RandomWalk {
     }
 
     private static Set<Fault> lostState(Set<Fault> enabledFaults) {
-        return enabledFaults.contains(Fault.KAFKA_DATA_LOST) ? Set.of(Fault.STATE_LOST, Fault.STATE_OLDER) : Set.of();
+        return enabledFaults.contains(Fault.KAFKA_DATA_LOST) ? LOST_STATE : Set.of();
     }
 
     /// Another round of faults, under a bulk load.
@@ -186,6 +194,25 @@ public final class RandomWalk {
         recover(cluster);
     }
 
+    /// Turns on further features, may run another round of faults with them, and then loses the primary.
+    private void combineFeatures(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        if (!cluster.isHealthy()) {
+            return;
+        }
+        ClusterFeatures features = new ClusterFeatures(cluster, faults);
+        features.shuffle();
+        if (shape.percent(30)) {
+            injectFaults(cluster, faults::injectOne, shape);
+            faults.end();
+            recover(cluster);
+            cluster.run(Duration.ofSeconds(15));
+        }
+        if (cluster.isHealthy()) {
+            new PrimaryLoss(cluster, features).run();
+            recover(cluster);
+        }
+    }
+
     private static void injectFaults(SimulatedCluster cluster, Runnable inject, SeededRandom shape) {
         long maxPauseMillis = shape.percent(50) ? 1_500 : 5_000;
         long turns = shape.between(4, 20);
@@ -219,7 +246,7 @@ public final class RandomWalk {
     }
 
     private void recover(SimulatedCluster cluster) {
-        Predicate<SimulatedCluster> recovered = each -> each.isHealthy() || each.isHalted();
+        Predicate<SimulatedCluster> recovered = each -> each.isHealthy() || (each.isHalted() && drill.isPresent());
         if (!cluster.reaches(recovered, RECOVERY)
                 && cluster.view().phase() instanceof Phase.Freezing freezing
                 && freezing.cause() == Reason.REQUESTED_NODE_FAILED) {
@@ -230,6 +257,11 @@ public final class RandomWalk {
         if (!recovered.test(cluster) && dependsOnLostPrimary(cluster)) {
             // rule L13: only the administrator can know that the primary is stopped
             cluster.submit(new Request.AcceptLoss(null, true));
+            cluster.reaches(recovered, RECOVERY);
+        }
+        if (!recovered.test(cluster) && !cluster.invariants().isLastWriterIntact()) {
+            // rule E1: a restored primary resumes only if the administrator accepts the loss
+            cluster.submit(new Request.AcceptLoss(null));
             cluster.reaches(recovered, RECOVERY);
         }
         if (!recovered.test(cluster) && !(drill.isEmpty() && isLatestViewLost(cluster))) {

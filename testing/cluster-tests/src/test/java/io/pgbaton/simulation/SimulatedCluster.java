@@ -257,9 +257,15 @@ public final class SimulatedCluster {
         NodeId primary = view.primary().orElseThrow();
         return host(primary).server().isWritable()
                 && view.members().size() == world.hosts.size() + world.witnesses.size()
-                && view.members().stream().filter(ClusterView.Member::electable).count() == world.hosts.size()
+                && view.servers().stream()
+                        .allMatch(member -> member.electable()
+                                || member.profile().election().priority() == 0)
                 && view.votingWitnesses().size() == world.witnesses.size()
-                && (world.hosts.size() == 1 || !view.policy().leaseTerms().standalone())
+                && (view.members().stream()
+                                        .filter(ClusterView.Member::electable)
+                                        .count()
+                                == 1
+                        || !view.policy().leaseTerms().standalone())
                 && hosts().stream()
                         .filter(host -> !host.node().equals(primary))
                         .allMatch(host -> host.server().receiver().streams()

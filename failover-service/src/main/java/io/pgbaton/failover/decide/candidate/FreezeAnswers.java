@@ -1,7 +1,6 @@
 package io.pgbaton.failover.decide.candidate;
 
 import io.pgbaton.assessment.Candidate;
-import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -12,56 +11,107 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
-import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// The responses to an open election (rules F3, F4): the standbys that promised, those that are still in contact
-/// with the primary (`alive`), and the electable ones that have not responded (`missing`).
+/// The responses to an open election (rules F3, F4), from the members that are on the cluster's current history.
 ///
-/// `formerPrimaries` are fenced former primaries that promised. They are chosen only if no standby can be.
+/// @param promised the standbys that promised and are candidates. A failed candidate that never wrote is one of them.
+/// @param alive the candidates that are still in contact with the primary
+/// @param missing the candidates that have not responded
+/// @param formerPrimaries the nodes that promised and may have accepted the last writes
+/// @param others the standbys that promised and are not candidates. They can still supply WAL (rule E1).
+/// @param pending the running standbys that are not candidates and have not promised
 public record FreezeAnswers(
-        List<Candidate> promised, List<NodeId> alive, List<NodeId> missing, List<Candidate> formerPrimaries) {
+        List<Candidate> promised,
+        List<NodeId> alive,
+        List<NodeId> missing,
+        List<Candidate> formerPrimaries,
+        List<Candidate> others,
+        List<NodeId> pending) {
 
     public static FreezeAnswers count(Situation situation, Term next) {
-        FreezeAnswers answers =
-                new FreezeAnswers(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        situation.view().members().stream()
-                .filter(member -> member.profile().kind() == NodeProfile.Kind.SERVER)
-                .filter(member -> !situation.of(member.node()).isDuplicate(situation.moment()))
-                .filter(member -> isOfThisSystem(situation, member.node()))
-                .forEach(member -> answers.add(situation, member, next));
+        FreezeAnswers answers = new FreezeAnswers(
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
+        trustedServers(situation).forEach(member -> answers.add(situation, member, next));
         return answers;
     }
 
+    /// The servers of this database system whose reports can be attributed to one agent.
+    public static Stream<ClusterView.Member> trustedServers(Situation situation) {
+        return situation.view().servers().stream()
+                .filter(member -> !situation.of(member.node()).isDuplicate(situation.moment()))
+                .filter(member -> isOfThisSystem(situation, member.node()));
+    }
+
     private void add(Situation situation, ClusterView.Member member, Term next) {
-        NodeEvidence node = situation.of(member.node());
-        Optional<FreezeAnswer> answer = node.answerTo(next);
+        NodeId node = member.node();
+        Optional<FreezeAnswer> answer = situation.of(node).answerTo(next);
         Optional<Candidate> candidate = answer.map(FreezeAnswer::position)
                 .map(position -> new Candidate(
-                        member.node(),
+                        node,
                         member.profile(),
                         position,
                         answer.map(FreezeAnswer::refused).isPresent(),
                         isAnyLossAccepted(situation) && isReserve(situation, member),
-                        situation.fitness().worst(member.node()).orElse(null)));
-        if (situation.view().isPrimary(member.node()) || !mayBeCandidate(situation, member, next)) {
-            candidate
-                    .filter(_ -> situation.view().isPrimary(member.node()) || wasPrimary(situation, node))
-                    .ifPresent(formerPrimaries::add);
+                        situation.fitness().worst(node).orElse(null),
+                        mayHaveWritten(situation, node, position)));
+        if (situation.view().isPrimary(node) || node.equals(situation.lastWriter())) {
+            candidate.ifPresent(one -> (one.resumes() ? formerPrimaries : promised).add(one));
+        } else if (!mayBeCandidate(situation, member, next)) {
+            addOther(situation, node, candidate);
         } else if (candidate.isPresent()) {
             candidate.filter(one -> !hasDiverged(situation, one.position())).ifPresent(promised::add);
-        } else if (answer.isPresent() && situation.isReporting(member.node())) {
+        } else if (answer.isPresent() && situation.isReporting(node)) {
             // an "alive" response is ignored once its agent has gone silent
-            alive.add(member.node());
+            alive.add(node);
         } else if (member.electable()
-                || ((isAnyLossAccepted(situation) || isRequested(situation, member.node()))
-                        && situation.isReporting(member.node()))) {
-            missing.add(member.node());
+                || ((isAnyLossAccepted(situation) || isRequested(situation, node)) && situation.isReporting(node))) {
+            missing.add(node);
+        } else {
+            addOther(situation, node, candidate);
         }
+    }
+
+    private void addOther(Situation situation, NodeId node, Optional<Candidate> response) {
+        if (!situation.isReporting(node) || !sharesHistory(situation, node)) {
+            return;
+        }
+        if (response.isPresent()) {
+            response.filter(one -> !situation.isUnconfirmed(one.position().timeline()))
+                    .ifPresent(others::add);
+        } else if (situation
+                .of(node)
+                .heartbeat()
+                .filter(last -> last.servesAs(Role.STANDBY))
+                .isPresent()) {
+            pending.add(node);
+        }
+    }
+
+    /// A candidate that is still on an earlier timeline has never written (rule E3). One that an administrator chose
+    /// in an emergency keeps its exemptions for as long as the request lasts.
+    private static boolean mayHaveWritten(Situation situation, NodeId node, FreezeAnswer.Position position) {
+        ClusterView view = situation.view();
+        boolean emergency = view.phase() instanceof Phase.Freezing freezing
+                && freezing.cause() == Reason.PROMOTION_TIMED_OUT
+                && freezing.switchover() != null
+                && freezing.switchover().inEmergency();
+        return node.equals(situation.lastWriter())
+                || (view.isPrimary(node)
+                        && (emergency
+                                || view.reign().opened().isEmpty()
+                                || situation.isUnconfirmed(position.timeline())));
     }
 
     /// A standby that is not a voter can be chosen only at an administrator's request (rule P6). If its history may
@@ -71,7 +121,7 @@ public record FreezeAnswers(
         if (situation.mayVote(member)) {
             return true;
         }
-        if (situation.isWithdrawn(node) || wasPrimary(situation, situation.of(node))) {
+        if (situation.isWithdrawn(node)) {
             return false;
         }
         return isAnyLossAccepted(situation)
@@ -146,23 +196,23 @@ public record FreezeAnswers(
         return expected == null || reported.isEmpty() || reported.get().equals(expected);
     }
 
-    public CommitProof commitProof(Situation situation, Phase.Freezing freezing) {
-        return new CommitProof(
-                freezing.cause() == Reason.LOSS_ACCEPTED ? List.of() : situation.synchronousSets(), promised);
+    /// Every node that has reported the end of its WAL.
+    public List<Candidate> all() {
+        return Stream.of(formerPrimaries, promised, others)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public Optional<Candidate> of(NodeId node) {
+        return all().stream().filter(response -> response.node().equals(node)).findFirst();
     }
 
     public boolean isComplete() {
-        return missing.isEmpty() && alive.isEmpty() && !promised.isEmpty();
+        return missing.isEmpty() && alive.isEmpty() && pending.isEmpty() && !promised.isEmpty();
     }
 
-    /// Returns these responses without the former primaries that cannot be chosen. While the lease may still be
-    /// held, only the last primary can be chosen, because the others were never asked for a grant. Excluded
-    /// standbys are kept, so that the ranking can report on them.
-    public FreezeAnswers admitted(Situation situation, LeaseEndProof leaseEnd) {
-        List<Candidate> former = formerPrimaries.stream()
-                .filter(candidate -> situation.view().isPrimary(candidate.node()) || leaseEnd.certain())
-                .toList();
-        return new FreezeAnswers(promised, alive, missing, former);
+    public FreezeAnswers withoutFormerPrimaries() {
+        return new FreezeAnswers(promised, alive, missing, List.of(), others, pending);
     }
 
     /// Whether `node` promised as a standby.

@@ -1,7 +1,5 @@
 package io.pgbaton.failover.decide.candidate;
 
-import io.pgbaton.assessment.Candidate;
-import io.pgbaton.assessment.Disqualification;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -11,15 +9,12 @@ import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/// Determines whose promise ends the lease that the lost primary may still hold (rules F5, M1).
+/// Determines whether the lease of the lost primary has ended (rules F6, M1).
 ///
-/// If the lease has certainly ended, any node can be chosen. If it has only lapsed on Kafka, the primary may still
-/// hold it through grants from the standbys that it knows. Only such a standby withdraws a grant by promising.
+/// If it has `certain`ly ended, any node can be chosen. If it has only lapsed on Kafka, the primary may still hold it
+/// through grants from the standbys that it knows, until one of those promises.
 ///
 /// `extendedBy` is the reason why the primary may still extend its lease although full renewals have ended (rules
 /// L8, L9). While it is present, no other node may be chosen.
@@ -36,11 +31,9 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
         if (extension.mayRunStandalone()) {
             return new LeaseEndProof(situation, false, Optional.of(Reason.PRIMARY_MAY_BE_RUNNING));
         }
-        // a request may need a node that grants nothing, so another node's promise must end the peer route (rule P6)
-        boolean requested = freezing.switchover() != null || freezing.cause() == Reason.REQUESTED_NODE_FAILED;
         return new LeaseEndProof(
                 situation,
-                situation.state().leaseHistory().isKafkaOnly() || (requested && extension.haveFullRenewalsEnded()),
+                situation.state().leaseHistory().isKafkaOnly() || extension.haveFullRenewalsEnded(),
                 extension.mayHoldMajority() ? Optional.of(Reason.GRACE_PERIOD) : Optional.empty());
     }
 
@@ -65,21 +58,8 @@ public record LeaseEndProof(Situation situation, boolean certain, Optional<Reaso
         return reign.timeline() == null && before != null && !before.node().equals(reign.primary());
     }
 
-    boolean allows(NodeId node) {
-        return certain
-                || situation
-                        .view()
-                        .member(node)
-                        .filter(situation.state().leaseHistory()::neededGrantOf)
-                        .isPresent();
-    }
-
-    public Map<NodeId, Disqualification> excluded(List<Candidate> candidates) {
-        Map<NodeId, Disqualification> excluded = new HashMap<>();
-        candidates.stream()
-                .map(Candidate::node)
-                .filter(node -> !allows(node))
-                .forEach(node -> excluded.put(node, Disqualification.GRANT_NOT_NEEDED));
-        return excluded;
+    /// The view's primary does not compete with its own lease.
+    public boolean allows(NodeId node) {
+        return certain || situation.view().isPrimary(node);
     }
 }

@@ -6,9 +6,9 @@ import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.membership.Membership;
@@ -18,14 +18,13 @@ import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Concludes an election (rules F5, F6). It chooses the best standby, or else the fenced old primary. If neither can
-/// be chosen, it keeps waiting or halts the cluster.
+/// Concludes an election (rules F5, F6). It promotes the best safe candidate. If there is none, it keeps waiting or
+/// halts the cluster.
 public final class ElectionChoice {
 
     private static final String HALT_HELP = " (see docs/troubleshooting/cluster-halted.md)";
@@ -34,9 +33,9 @@ public final class ElectionChoice {
     private final Phase.Freezing freezing;
     private final FreezeAnswers answers;
     private final DecisionBuilder draft;
-    private final CommitProof proof;
+
     private final ElectionRanking rankings;
-    private final OldPrimaryPreference old;
+    private final LonePrimary lone;
 
     public ElectionChoice(
             Situation situation,
@@ -49,8 +48,8 @@ public final class ElectionChoice {
         this.answers = answers;
         this.draft = draft;
         this.rankings = new ElectionRanking(situation, freezing, answers, leaseEnd);
-        this.proof = rankings.proof();
-        this.old = new OldPrimaryPreference(situation, freezing, answers);
+
+        this.lone = new LonePrimary(situation, freezing, answers);
     }
 
     public void choose() {
@@ -64,125 +63,53 @@ public final class ElectionChoice {
     }
 
     private void chooseBest() {
-        RankingResult ranking = preferFitter(rankings.ofStandbys(answers.promised()));
-        Optional<Candidate> chosen = ranking.chosen();
-        boolean automatic = rankings.isAutomatic();
-        boolean alone = old.isAlone(automatic);
-        boolean oldFirst = alone || old.applies(automatic);
-        if (oldFirst && old.isExpectedBack(alone)) {
+        if ((rankings.isAutomatic() && lone.isAwaited())
+                || new WalSources(situation, freezing, answers).awaitsServer()) {
             ElectionCommands.resendFreeze(situation, draft, freezing);
             return;
         }
-        if (oldFirst) {
-            List<Candidate> former = oldPrimaries(alone);
-            RankingResult together = rankings.withFormers(former);
-            if (together.chosen().filter(former::contains).isPresent()) {
-                if (alone) {
-                    draft.mark(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
-                }
-                promoteFormer(together, alone ? Reason.ALONE_ON_TIMELINE : Reason.OLD_PRIMARY_AGAIN);
-                return;
-            }
+        RankingResult ranking = rankings.best();
+        if (ranking.chosen().filter(lone::isAlone).isPresent()
+                && rankings.isAutomatic()
+                && !lone.mayChooseAloneAgain()) {
+            RankingResult standbys = new ElectionRanking(
+                            situation, freezing, answers.withoutFormerPrimaries(), rankings.leaseEnd())
+                    .best();
+            ranking = standbys.chosen().isPresent() ? standbys : ranking;
         }
-        if (chosen.filter(this::isFormerBetterThan).isPresent()) {
-            promoteFormer(rankings.withFormers(rankings.formerPrimaries()), Reason.FURTHEST_LSN);
-            return;
+        if (ranking.chosen().isPresent()) {
+            promote(ranking);
+        } else {
+            handleNoCandidate(ranking);
         }
-        if (chosen.isPresent()) {
-            Decision.Tail tail = WalTailSource.offer(situation, freezing, chosen.get(), old.applies(automatic))
-                    .orElse(null);
-            ElectionCommands.promote(
-                    situation,
-                    draft,
-                    freezing,
-                    new ElectionCommands.Choice(chosen.get(), ranking.reason(), ranking.summary(), tail));
-            draft.explain(explanationBuilder().chosen(chosen.get(), ranking.reason(), ranking.evaluated()));
-            return;
-        }
-        if (!rankings.formerPrimaries().isEmpty()) {
-            chooseFormer(ranking);
-            return;
-        }
-        handleNoCandidate(ranking);
-    }
-
-    /// A fitter standby wins with less WAL only if it must first copy all WAL of the old primary (rules F5a, P7).
-    private RankingResult preferFitter(RankingResult ranking) {
-        Candidate furthest = ranking.chosen().orElse(null);
-        if (furthest == null || furthest.defect() == null) {
-            return ranking;
-        }
-        RankingResult fitter = rankings.ofStandbys(answers.promised().stream()
-                .filter(other ->
-                        other.impact().compareTo(furthest.impact()) < 0 && !furthest.isOnNewerTimelineThan(other))
-                .toList());
-        if (fitter.chosen()
-                .flatMap(other -> WalTailSource.offer(situation, freezing, other, old.applies(rankings.isAutomatic())))
-                .filter(Decision.Tail::required)
-                .isEmpty()) {
-            return ranking;
-        }
-        List<Explanation.Weighed> evaluated = new ArrayList<>(fitter.evaluated());
-        String cause = furthest.defect().cause();
-        evaluated.add(new Explanation.Weighed(furthest.node(), furthest.name(), furthest.furthest(), false, cause));
-        return preferFitter(new RankingResult(
-                fitter.chosen(), fitter.reason(), fitter.summary() + "; " + furthest.name() + " " + cause, evaluated));
-    }
-
-    /// An administrator who accepts a loss gets the node with the most WAL, even if it is a failed candidate.
-    private boolean isFormerBetterThan(Candidate standby) {
-        return freezing.cause() == Reason.LOSS_ACCEPTED
-                && rankings.ofFormers()
-                        .chosen()
-                        .filter(former -> former.isAheadOf(standby, 0))
-                        .isPresent();
     }
 
     /// A hold on automatic failover (rule F11) keeps the role where it is.
     private void resumeOldPrimary() {
-        List<Candidate> last = rankings.formerPrimaries().stream()
-                .filter(former -> situation.view().isPrimary(former.node()))
-                .toList();
-        RankingResult ranking = rankings.byPosition(last, Map.of());
-        if (ranking.chosen().isPresent()) {
-            promoteFormer(ranking, Reason.OLD_PRIMARY_AGAIN);
-            return;
+        Optional<RankingResult> ranking = answers.of(situation.primary()).map(rankings::requested);
+        if (ranking.isEmpty()) {
+            ElectionCommands.resendFreeze(situation, draft, freezing);
+        } else if (ranking.get().chosen().isPresent()) {
+            promote(ranking.get());
+        } else {
+            keepWaiting(ranking.get());
         }
-        ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 
-    /// Chooses the fenced old primary, which has the most WAL, when no standby can be chosen.
-    private void chooseFormer(RankingResult standbys) {
-        RankingResult among = rankings.ofFormers();
-        if (among.reason() == Reason.LAG_ABOVE_LIMIT) {
-            // a halt would end at once, because the view's primary is running
-            keepWaiting(among);
-            return;
+    private void promote(RankingResult ranking) {
+        Candidate chosen = ranking.chosen().orElseThrow();
+        Reason reason = ranking.reason();
+        if (lone.isAlone(chosen) && rankings.isAutomatic() && !ElectionInitiator.isResumption(freezing)) {
+            draft.mark(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
+            reason = Reason.ALONE_ON_TIMELINE;
+        } else if (chosen.resumes()
+                && (freezing.cause() != Reason.LOSS_ACCEPTED
+                        || answers.promised().isEmpty())) {
+            reason = Reason.OLD_PRIMARY_AGAIN;
         }
-        if (among.chosen().isEmpty()) {
-            handleNoCandidate(standbys);
-            return;
-        }
-        List<Explanation.Weighed> evaluated = new ArrayList<>(among.evaluated());
-        evaluated.addAll(standbys.evaluated());
-        String summary = answers.promised().isEmpty() ? among.summary() : among.summary() + "; " + standbys.summary();
-        promoteFormer(new RankingResult(among.chosen(), among.reason(), summary, evaluated), Reason.OLD_PRIMARY_AGAIN);
-    }
-
-    private void promoteFormer(RankingResult ranking, Reason reason) {
-        Candidate former = ranking.chosen().orElseThrow();
         ElectionCommands.promote(
-                situation, draft, freezing, new ElectionCommands.Choice(former, reason, ranking.summary(), null));
-        draft.explain(explanationBuilder().chosen(former, reason, ranking.evaluated()));
-    }
-
-    /// Omits a candidate whose promotion just failed. It was never primary, unless it is `alone` on the timeline
-    /// that it opened.
-    private List<Candidate> oldPrimaries(boolean alone) {
-        boolean failed = freezing.cause() == Reason.PROMOTION_TIMED_OUT && !alone;
-        return rankings.formerPrimaries().stream()
-                .filter(former -> !failed || !situation.view().isPrimary(former.node()))
-                .toList();
+                situation, draft, freezing, new ElectionCommands.Choice(chosen, reason, ranking.summary()));
+        draft.explain(explanationBuilder().chosen(chosen, reason, ranking.evaluated()));
     }
 
     private void handleNoCandidate(RankingResult ranking) {
@@ -195,40 +122,63 @@ public final class ElectionChoice {
             ElectionCommands.resendFreeze(situation, draft, freezing);
             return;
         }
+        CommitProof proof = rankings.holders().proof();
         if (proof.isMissing()) {
-            waitForProof(ranking);
+            waitForProof(ranking, proof);
             return;
         }
         // a standby that is still in contact with the primary will promise soon, and may have more WAL
         if ((ranking.reason() == Reason.LAG_ABOVE_LIMIT || ranking.reason() == Reason.LAG_UNKNOWN)
                 && !mayFormerReturn()
                 && answers.alive().isEmpty()) {
-            String advice = "start " + situation.primaryName()
-                    + " again, or accept the data loss by running `pgbaton cluster accept-loss`: "
-                    + ranking.summary();
+            String advice = "start " + situation.name(WalLoss.lastPrimary(situation))
+                    + " again, or accept the data loss by running `pgbaton cluster accept-loss`: " + ranking.summary();
             halt(ranking, advice);
             return;
         }
         keepWaiting(ranking);
     }
 
-    /// A standby that has not promised may have the only copy of an acknowledged commit (rule S3).
-    private void waitForProof(RankingResult ranking) {
-        String missing = proof.missing().stream().map(situation::name).collect(Collectors.joining(", "));
+    /// A standby that has not promised, or whose data was replaced, may have had the only copy of an acknowledged
+    /// commit (rule S3).
+    private void waitForProof(RankingResult ranking, CommitProof proof) {
+        List<NodeId> silent = proof.missing().stream()
+                .filter(node -> answers.of(node).isEmpty())
+                .toList();
+        List<NodeId> unproven =
+                proof.missing().stream().filter(node -> !silent.contains(node)).toList();
         RankingResult outcome = new RankingResult(
                 Optional.empty(),
                 Reason.SYNCHRONOUS_QUORUM_MISSING,
-                ranking.summary() + "; no response from: " + missing,
+                ranking.summary()
+                        + (silent.isEmpty() ? "" : "; no response from: " + names(silent))
+                        + (unproven.isEmpty()
+                                ? ""
+                                : "; may lack commits that were confirmed in its name: " + names(unproven)),
                 ranking.evaluated());
         if (situation.phaseLasted(situation.rules().timeouts().promotion())
                 && answers.alive().isEmpty()) {
-            String primary = proof.missing().contains(situation.primary()) ? "" : " or " + situation.primaryName();
-            String advice = "bring back " + missing + primary
-                    + ", or accept the data loss by running `pgbaton cluster accept-loss`";
-            halt(outcome, advice);
+            NodeId writer =
+                    answers.hasPromised(situation.primary()) ? WalLoss.lastPrimary(situation) : situation.primary();
+            String absent = Stream.of(
+                            silent,
+                            silent.contains(writer) || answers.hasPromised(writer)
+                                    ? List.<NodeId>of()
+                                    : List.of(writer))
+                    .filter(nodes -> !nodes.isEmpty())
+                    .map(this::names)
+                    .collect(Collectors.joining(" or "));
+            halt(
+                    outcome,
+                    (absent.isEmpty() ? "" : "bring back " + absent + ", or ")
+                            + "accept the data loss by running `pgbaton cluster accept-loss`");
             return;
         }
         keepWaiting(outcome);
+    }
+
+    private String names(List<NodeId> nodes) {
+        return nodes.stream().map(situation::name).collect(Collectors.joining(", "));
     }
 
     private void keepWaiting(RankingResult outcome) {

@@ -71,7 +71,7 @@ public final class ElectionCommands {
     }
 
     /// The chosen candidate. `reason` is why it was chosen, and `summary` is why the others were not.
-    record Choice(Candidate candidate, Reason reason, String summary, Decision.@Nullable Tail tail) {}
+    record Choice(Candidate candidate, Reason reason, String summary) {}
 
     /// The view, the command and the reason are written in one transaction (rule F6).
     static void promote(Situation situation, DecisionBuilder draft, Phase.Freezing freezing, Choice choice) {
@@ -83,6 +83,7 @@ public final class ElectionCommands {
                         member.node().equals(chosen)
                                 || (answers.isStandby(member.node()) && situation.mayVote(member))))
                 .toList();
+        Decision.Tail tail = new WalSources(situation, freezing, answers).tailFor(choice.candidate());
         ClusterView.Reign old = situation.view().reign();
         ClusterView.Reign reign = new ClusterView.Reign(
                 freezing.next(),
@@ -90,7 +91,8 @@ public final class ElectionCommands {
                 old.systemId(),
                 null,
                 old.opened(),
-                old.held().orElse(null));
+                old.held().orElse(null),
+                tail);
         Phase promoting = new Phase.Promoting(situation.primary(), freezing.cause(), freezing.switchover());
         ClusterPolicy policy = new SynchronousSet(situation, draft)
                 .afterPromotionOf(chosen, answers)
@@ -114,7 +116,7 @@ public final class ElectionCommands {
                 freezing.switchover(),
                 "Promoting " + choice.candidate().name() + " under term " + freezing.next() + ": "
                         + choice.reason().meaning());
-        sendPromote(situation, draft, freezing.next(), new Target(chosen, choice.tail()));
+        sendPromote(situation, draft, freezing.next(), new Target(chosen, tail));
     }
 
     public record Target(NodeId node, Decision.@Nullable Tail tail) {}

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
+import io.pgbaton.failover.decide.candidate.WalHolders;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
@@ -65,7 +66,7 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
     /// tail, or if the responses cover every synchronous commit.
     private boolean areCommitsAvailable() {
         NodeId primary = situation.primary();
-        CommitProof proof = new CommitProof(situation.synchronousSets(), answers.promised());
+        CommitProof proof = new WalHolders(situation, freezing, answers).proof();
         boolean synchronous = situation
                 .view()
                 .policy()

@@ -5,12 +5,9 @@ import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.assessment.RankingResult;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
-import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -18,13 +15,8 @@ import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Concludes an election for a request that names a node (rule F12). It promotes that node or resumes the old
 /// primary. If neither is possible, the request fails before any other node is considered.
@@ -35,7 +27,7 @@ final class RequestedChoice {
     private final Phase.Freezing freezing;
     private final FreezeAnswers answers;
     private final DecisionBuilder draft;
-    private final OldPrimaryPreference old;
+    private final LonePrimary old;
     private final NodeId lastWriter;
 
     RequestedChoice(ElectionRanking rankings, DecisionBuilder draft) {
@@ -44,7 +36,7 @@ final class RequestedChoice {
         this.freezing = rankings.freezing();
         this.answers = rankings.answers();
         this.draft = draft;
-        this.old = new OldPrimaryPreference(situation, freezing, answers);
+        this.old = new LonePrimary(situation, freezing, answers);
         this.lastWriter = WalLoss.lastPrimary(situation);
     }
 
@@ -74,7 +66,7 @@ final class RequestedChoice {
         if (!request.inEmergency() && !ElectionInitiator.isEmergency(freezing)) {
             rollBack(request, why);
         } else if (!hasPromotionFailed()
-                && (!answers.hasPromised(to) || rankings.proof().isMissing())
+                && (!answers.hasPromised(to) || rankings.holders().proof().isMissing())
                 && old.hasTimeLeft(to)) {
             ElectionCommands.resendFreeze(situation, draft, freezing);
         } else {
@@ -90,36 +82,22 @@ final class RequestedChoice {
                             ? "did not start after its restart"
                             : "did not respond to the election");
         }
-        if (!answers.isStandby(to)) {
-            Optional<Candidate> former = find(rankings.formerPrimaries(), to)
-                    .filter(one -> freezing.cause() == Reason.LOSS_ACCEPTED || hasAllWal(one));
-            former.ifPresent(one -> promoteFormer(one, Reason.CHOSEN_BY_OPERATOR));
-            return former.isPresent() ? Optional.empty() : Optional.of("may lack WAL that another node has");
-        }
-        Candidate requested = find(answers.promised(), to).orElseThrow();
-        RankingResult alone = rankings.ofStandbys(List.of(requested));
+        Candidate requested = answers.of(to).orElseThrow();
+        RankingResult alone = rankings.requested(requested);
         if (alone.chosen().isEmpty()) {
             return Optional.of(alone.evaluated().getFirst().why());
         }
-        RankingResult all = rankings.ofStandbys(answers.promised());
-        Optional<Candidate> ahead = answers.promised().stream()
-                .filter(other -> wouldLoseWalOf(other, requested))
-                .findFirst();
+        Optional<Candidate> ahead = onNewerTimeline(requested).filter(_ -> freezing.cause() != Reason.LOSS_ACCEPTED);
         if (ahead.isEmpty()) {
-            promote(
-                    all.chosen().equals(alone.chosen()) ? all : alone,
-                    Reason.CHOSEN_BY_OPERATOR,
-                    WalTailSource.offer(situation, freezing, requested, old.applies(rankings.isAutomatic()))
-                            .orElse(null));
+            RankingResult all = rankings.best();
+            promote(all.chosen().equals(alone.chosen()) ? all : alone, Reason.CHOSEN_BY_OPERATOR);
         }
         return ahead.map(other -> "has less WAL than " + other.name());
     }
 
-    /// The target of a switchover copies the WAL that it lacks, or gives up its term (rule F5a).
-    private boolean wouldLoseWalOf(Candidate other, Candidate requested) {
-        return freezing.cause() == Reason.SWITCHOVER_REQUESTED
-                ? other.isOnNewerTimelineThan(requested)
-                : freezing.cause() != Reason.LOSS_ACCEPTED && other.isAheadOf(requested, 0);
+    /// A node can copy the WAL that it lacks only within its own timeline (rule F5a).
+    private Optional<Candidate> onNewerTimeline(Candidate node) {
+        return rankings.holders().furthest().filter(other -> other.isOnNewerTimelineThan(node));
     }
 
     /// Resumes the old primary after a failed switchover or restart. If that node is lost too, the cluster needs an
@@ -162,27 +140,27 @@ final class RequestedChoice {
 
     /// Promotes the node that last accepted writes, if possible. That is the failed candidate if it opened a timeline.
     private boolean resume() {
-        Optional<Candidate> opener = find(answers.formerPrimaries(), situation.primary())
+        Optional<RankingResult> opener = answers.of(situation.primary())
                 .filter(candidate -> !candidate.node().equals(lastWriter)
                         && situation.isUnconfirmed(candidate.position().timeline())
-                        && old.mayChooseAloneAgain());
+                        && old.mayChooseAloneAgain())
+                .flatMap(this::ifSafe);
         if (opener.isPresent()) {
             draft.mark(Milestone.of(Milestone.Kind.ALONE_CHOSEN));
-            promoteFormer(opener.get(), Reason.ALONE_ON_TIMELINE);
+            promote(opener.get(), Reason.ALONE_ON_TIMELINE);
             return true;
         }
-        Optional<Candidate> last = find(responses().toList(), lastWriter)
-                .filter(former -> !isCandidateAwaited() && hasAllWal(former) && isSafe(former));
-        last.ifPresent(former -> promoteFormer(former, Reason.OLD_PRIMARY_AGAIN));
+        Optional<RankingResult> last = answers.of(lastWriter)
+                .filter(former ->
+                        !isCandidateAwaited() && onNewerTimeline(former).isEmpty())
+                .flatMap(this::ifSafe);
+        last.ifPresent(ranking -> promote(ranking, Reason.OLD_PRIMARY_AGAIN));
         return last.isPresent();
     }
 
-    /// The old primary responds as a standby if it restarted during the failed promotion.
-    private boolean isSafe(Candidate former) {
-        return answers.isStandby(former.node())
-                ? (rankings.leaseEnd().certain() && areCandidatesCommitsKnown())
-                        || rankings.ofStandbys(List.of(former)).chosen().isPresent()
-                : areCandidatesCommitsKnown() || rankings.formerPrimaries().contains(former);
+    private Optional<RankingResult> ifSafe(Candidate former) {
+        return Optional.of(rankings.requested(former))
+                .filter(ranking -> ranking.chosen().isPresent());
     }
 
     private boolean isCandidateAwaited() {
@@ -190,49 +168,10 @@ final class RequestedChoice {
         return old.mayHaveOpenedTimeline(candidate) && situation.isReporting(candidate) && old.hasTimeLeft(candidate);
     }
 
-    /// Whether the responses would show any commit that a failed candidate acknowledged (rule S3). In a switchover,
-    /// only the target has been chosen since the old primary stopped.
-    private boolean areCandidatesCommitsKnown() {
-        if (isLastTimelineNewest()) {
-            return true;
-        }
-        Set<NodeId> responded = responses().map(Candidate::node).collect(Collectors.toSet());
-        return freezing.switchover() != null
-                && (responded.contains(situation.primary())
-                        || situation.view().policy().commitsWaitFor().stream()
-                                .allMatch(set -> set.isCoveredBy(responded)));
-    }
-
-    /// Whether every server has responded, and none has opened a timeline since the last writer.
-    private boolean isLastTimelineNewest() {
-        return situation.view().members().stream()
-                .map(ClusterView.Member::node)
-                .filter(situation::isServer)
-                .allMatch(node -> situation
-                        .of(node)
-                        .answerTo(freezing.next())
-                        .map(FreezeAnswer::position)
-                        .filter(position -> !situation.isUnconfirmed(position.timeline()))
-                        .isPresent());
-    }
-
-    private boolean hasAllWal(Candidate former) {
-        return responses()
-                .noneMatch(other -> other.isAheadOf(former, situation.rules().maximumLag()));
-    }
-
-    private Stream<Candidate> responses() {
-        return Stream.concat(answers.promised().stream(), answers.formerPrimaries().stream());
-    }
-
-    private void promoteFormer(Candidate former, Reason reason) {
-        promote(rankings.byPosition(List.of(former), Map.of()), reason, null);
-    }
-
-    private void promote(RankingResult ranking, Reason reason, Decision.@Nullable Tail tail) {
+    private void promote(RankingResult ranking, Reason reason) {
         Candidate chosen = ranking.chosen().orElseThrow();
         ElectionCommands.promote(
-                situation, draft, freezing, new ElectionCommands.Choice(chosen, reason, ranking.summary(), tail));
+                situation, draft, freezing, new ElectionCommands.Choice(chosen, reason, ranking.summary()));
         List<Explanation.Weighed> evaluated = new ArrayList<>(ranking.evaluated());
         answers.promised().stream()
                 .filter(other ->
@@ -264,11 +203,5 @@ final class RequestedChoice {
 
     private boolean isPaused() {
         return situation.view().policy().paused().isPresent();
-    }
-
-    private static Optional<Candidate> find(List<Candidate> candidates, NodeId node) {
-        return candidates.stream()
-                .filter(candidate -> candidate.node().equals(node))
-                .findFirst();
     }
 }

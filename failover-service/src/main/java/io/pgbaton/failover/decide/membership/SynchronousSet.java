@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.membership;
 
+import io.pgbaton.assessment.Candidate;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
@@ -313,12 +314,14 @@ public final class SynchronousSet {
             return policy;
         }
         NavigableSet<NodeId> left = new TreeSet<>(current.orElseThrow().standbys());
-        if (rule.zoneAware() || selectsByPriority()) {
-            answers.promised().stream()
-                    .map(standby -> standby.node())
-                    .filter(node -> situation.view().tagsOf(node).mayBeSynchronous())
-                    .forEach(left::add);
-        }
+        answers.promised().stream()
+                .map(Candidate::node)
+                // a failed candidate left the set when it was chosen
+                .filter(node -> rule.zoneAware()
+                        || selectsByPriority()
+                        || situation.view().isPrimary(node))
+                .filter(node -> situation.view().tagsOf(node).mayBeSynchronous())
+                .forEach(left::add);
         left.removeIf(node -> !rule.allows(situation.view(), chosen, node));
         int required = current.orElseThrow().required();
         if (rule.mode() == SynchronousRules.Mode.STRICT) {

@@ -1,6 +1,5 @@
 package io.pgbaton.failover.decide.request;
 
-import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -180,9 +179,9 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
     }
 
     Optional<String> missingQuorum() {
-        return CommitProof.areCoveredBy(
-                        situation.synchronousSets(),
-                        standbys().filter(this::isVoter).collect(Collectors.toSet()))
+        return !situation
+                        .commitProof(standbys().filter(this::isVoter).collect(Collectors.toSet()))
+                        .isMissing()
                 ? Optional.empty()
                 : Optional.of(
                         "too few synchronous standbys are available to prove that no acknowledged commit is lost");

@@ -40,7 +40,7 @@ public record LeaseHistory(
     /// version of its promotion. It does that only when its own synchronous standbys have all of its WAL. While it
     /// has none, the last sets still apply, even if they contain only the primary itself. `asynchronous` is whether
     /// some of the earlier commits may have waited for no standby.
-    public record Inherited(long promoting, List<ClusterPolicy.Synchronous> synchronous, boolean asynchronous) {
+    public record Inherited(long promoting, List<Confirmers> synchronous, boolean asynchronous) {
 
         static final Inherited NOTHING = new Inherited(0, List.of(), false);
 
@@ -48,6 +48,9 @@ public record LeaseHistory(
             synchronous = List.copyOf(synchronous);
         }
     }
+
+    /// A synchronous set, and the primary whose commits waited for it.
+    public record Confirmers(NodeId primary, ClusterPolicy.Synchronous set) {}
 
     /// A node from which the primary requests grants: the agent at `url`, which had this installation ID.
     public record Follower(NodeId node, @Nullable String installation, String url) {
@@ -71,7 +74,7 @@ public record LeaseHistory(
     public record Version(
             long version,
             Set<Follower> electable,
-            Optional<ClusterPolicy.Synchronous> synchronous,
+            Optional<Confirmers> synchronous,
             List<Follower> witnesses,
             long graceMillis) {
 
@@ -85,7 +88,10 @@ public record LeaseHistory(
             return new Version(
                     view.version(),
                     Set.copyOf(electable),
-                    view.policy().commitsWaitFor().filter(synchronous -> synchronous.required() > 0),
+                    view.policy()
+                            .commitsWaitFor()
+                            .filter(set -> set.required() > 0)
+                            .flatMap(set -> view.primary().map(primary -> new Confirmers(primary, set))),
                     view.votingWitnesses().stream().map(Follower::of).toList(),
                     view.policy().leaseTerms().graceMillis());
         }
@@ -150,8 +156,8 @@ public record LeaseHistory(
         if (first.policy().commitsWaitFor().isEmpty() || (steady && reason != Reason.VIEW_RESTORED)) {
             return Inherited.NOTHING;
         }
-        List<ClusterPolicy.Synchronous> primary = first.primary().stream()
-                .map(node -> new ClusterPolicy.Synchronous(1, List.of(node)))
+        List<Confirmers> primary = first.primary().stream()
+                .map(node -> new Confirmers(node, new ClusterPolicy.Synchronous(1, List.of(node))))
                 .toList();
         return new Inherited(steady ? first.version() - 1 : first.version(), primary, true);
     }
@@ -218,7 +224,7 @@ public record LeaseHistory(
         return confirmed ? Inherited.NOTHING : new Inherited(inherited.promoting(), untilVersion(first), true);
     }
 
-    private List<ClusterPolicy.Synchronous> untilVersion(int first) {
+    private List<Confirmers> untilVersion(int first) {
         return Stream.concat(
                         inherited.synchronous().stream(),
                         versions.subList(0, first).stream().flatMap(version -> version.synchronous().stream()))
@@ -231,13 +237,11 @@ public record LeaseHistory(
         return !claimed && fenced.isAtLeast(older);
     }
 
-    /// Whether the primary needed the grant of this member's current agent to hold a lease through its peers. A
-    /// version without electable standbys has no peer route (rule L2).
-    public boolean neededGrantOf(ClusterView.Member member) {
-        Follower now = Follower.of(member);
+    /// Whether commits may currently wait for `node`.
+    public boolean mayWaitFor(NodeId node) {
         return versions.stream()
-                .allMatch(version -> version.electable().isEmpty()
-                        || version.electable().stream().anyMatch(now::represents));
+                .flatMap(version -> version.synchronous().stream())
+                .anyMatch(active -> active.set().has(node));
     }
 
     /// Whether each version that the primary may have adopted lacks a grant if `promised` grant nothing (rule L2).
@@ -278,7 +282,7 @@ public record LeaseHistory(
     }
 
     /// Every set of standbys that commits may have waited for.
-    List<ClusterPolicy.Synchronous> synchronous() {
+    List<Confirmers> synchronous() {
         return untilVersion(versions.size());
     }
 }

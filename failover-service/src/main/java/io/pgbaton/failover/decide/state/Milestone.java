@@ -38,6 +38,8 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         START_REPORTED(true),
         /// A lost primary was chosen again for being alone on its timeline.
         ALONE_CHOSEN(true),
+        /// The promotion of a node failed, and no primary has been promoted since.
+        PROMOTION_FAILED(true),
         FIRST_PROMISE(false),
         /// A node that has not responded to the election is reading or replaying its WAL.
         RECOVERING(false),

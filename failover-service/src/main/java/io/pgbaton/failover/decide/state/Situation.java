@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -24,6 +25,7 @@ import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -207,13 +209,40 @@ public record Situation(
         return heartbeat.standing().term().isAtLeast(last);
     }
 
-    /// The sets of standbys that are guaranteed to have the acknowledged commits (rule F5). Empty once synchronous
+    /// The sets of standbys that are guaranteed to have the acknowledged commits (rule E2). Empty once synchronous
     /// mode is off and the primary has adopted that change.
     public List<ClusterPolicy.Synchronous> synchronousSets() {
+        return confirmers().map(LeaseHistory.Confirmers::set).distinct().toList();
+    }
+
+    /// Whether the `intact` nodes have every acknowledged commit. A primary has those that it acknowledged itself.
+    public CommitProof commitProof(Set<NodeId> intact) {
+        return new CommitProof(
+                confirmers()
+                        .filter(each -> !intact.contains(each.primary()))
+                        .map(LeaseHistory.Confirmers::set)
+                        .toList(),
+                intact);
+    }
+
+    private Stream<LeaseHistory.Confirmers> confirmers() {
         boolean off = synchronousRule().mode() == SynchronousRules.Mode.OFF;
         return off && !state.leaseHistory().hasSynchronousStandbys()
-                ? List.of()
-                : state.leaseHistory().synchronous();
+                ? Stream.empty()
+                : state.leaseHistory().synchronous().stream();
+    }
+
+    /// Whether WAL that ends at `end` lacks records that `node` is known to have had (rule E2). The last writer had
+    /// every record that a standby has replayed.
+    public boolean hasLostWal(NodeId node, FreezeAnswer.Position end) {
+        return view().reign().held().isPresent()
+                && !view().reign().opened().isEmpty()
+                && view().servers().stream()
+                        .map(ClusterView.Member::node)
+                        .filter(other -> other.equals(node) || node.equals(lastWriter()))
+                        .flatMap(evidence()::replayed)
+                        .anyMatch(replayed ->
+                                isOnLastTimeline(replayed) && replayed.isBeyond(end.timeline(), end.furthest()));
     }
 
     /// The furthest position that `node` is known to have reached. For the last writer this includes what it
@@ -231,19 +260,21 @@ public record Situation(
                 .orElse(view().reign().primary());
     }
 
-    /// Positions on the last timeline that a primary opened, from the term that opened it or a later one (rule R4).
     private Stream<Lsn> publishedEnds() {
-        ClusterView.Reign reign = view().reign();
-        ClusterView.Opened last =
-                reign.opened().isEmpty() ? null : reign.opened().getLast();
         Stream<PrimaryPosition> answered = evidence().nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.lastAnswer()))
                 .flatMap(answer -> Stream.ofNullable(answer.last().primaryPosition()));
         return Stream.concat(answered, Stream.ofNullable(state.leaseHistory().position()))
-                .filter(position -> last == null
-                        || (position.timeline().equals(last.timeline())
-                                && position.term().isAtLeast(last.term())))
+                .filter(this::isOnLastTimeline)
                 .map(PrimaryPosition::written);
+    }
+
+    /// Whether it is on the last timeline that a primary opened, in the term that opened it or a later one (rule R4).
+    private boolean isOnLastTimeline(PrimaryPosition position) {
+        List<ClusterView.Opened> opened = view().reign().opened();
+        return opened.isEmpty()
+                || (position.timeline().equals(opened.getLast().timeline())
+                        && position.term().isAtLeast(opened.getLast().term()));
     }
 
     /// The position in the last heartbeat of `node` that had one.

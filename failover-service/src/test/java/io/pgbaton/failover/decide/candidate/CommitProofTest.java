@@ -2,28 +2,24 @@ package io.pgbaton.failover.decide.candidate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.assessment.Candidate;
 import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
-import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.Timeline;
-import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.SynchronousSetTest;
 import io.pgbaton.failover.decide.state.SynchronousRules;
-import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CommitProofTest {
@@ -66,52 +62,55 @@ class CommitProofTest {
     }
 
     @Test
-    void doesNotSkipMostAdvancedStandbyWhenItIsIneligible() {
+    void copiesFromMostAdvancedStandbyWhenItIsIneligible() {
         World world = commitsWaitFor(1);
         world.get(2).election(100, "default", false);
         world.run(Duration.ofSeconds(2));
         world.get(2).lsn += 500;
-        world.get(1).crash();
-        world.run(LONG);
-        assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
 
-        world.get(1).startAsStandby();
-        assertThat(world.runUntil(() -> world.isSteady(1), LONG)).isTrue();
+        world.get(1).silent = true;
+
+        assertThat(world.runUntil(() -> world.isSteady(3), LONG)).isTrue();
+        assertThat(world.logged(Decision.Promote.class).getLast().tail())
+                .extracting(Decision.Tail::from, Decision.Tail::required)
+                .containsExactly(new NodeId(2), true);
     }
 
     @Test
     void requiresProofForEveryPossiblyActiveSet() {
-        CommitProof both = new CommitProof(List.of(any(1, 2, 3), any(1, 2)), List.of(candidate(2, 10)));
-        assertThat(both.isMissing()).isTrue();
-        assertThat(both.missing()).containsExactly(new NodeId(3));
-        assertThat(both.excluded()).containsOnlyKeys(new NodeId(2));
+        List<ClusterPolicy.Synchronous> sets = List.of(any(1, 2, 3), any(1, 2));
 
-        CommitProof proven =
-                new CommitProof(both.activeSets(), List.of(candidate(2, 10), candidate(3, 10), candidate(4, 99)));
-        assertThat(proven.isMissing()).isFalse();
-        // node 3 is in only one set but has the same WAL as node 2, and node 4 is in no set
-        assertThat(proven.excluded()).containsOnlyKeys(new NodeId(4));
+        assertThat(new CommitProof(sets, Set.of(new NodeId(2))).missing()).containsExactly(new NodeId(3));
+        assertThat(new CommitProof(sets, Set.of(new NodeId(2), new NodeId(3))).isMissing())
+                .isFalse();
+        assertThat(new CommitProof(List.of(), Set.of()).isMissing()).isFalse();
     }
 
     @Test
-    void furthestMemberOfAnySetCanBeChosenWhileSetChanges() {
-        List<Candidate> promised = List.of(candidate(2, 10), candidate(3, 11));
-        List<List<ClusterPolicy.Synchronous>> changes = List.of(
-                List.of(any(1, 2), any(1, 2, 3)),
-                List.of(any(1, 2, 3), any(1, 2)),
-                List.of(any(1, 2), any(1, 3)),
-                List.of(any(1, 3), any(1, 2)));
+    void standbyThatHasLostWalProvesNothing() {
+        World world = commitsWaitFor(1);
 
-        assertThat(changes)
-                .allSatisfy(sets ->
-                        assertThat(new CommitProof(sets, promised).excluded()).containsOnlyKeys(new NodeId(2)));
+        world.get(3).lsn--;
+        world.get(1).silent = true;
+
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Halted, Duration.ofSeconds(60)))
+                .isTrue();
+        assertThat(world.last(EventKind.FAILOVER_HALTED).outcome().details()).contains("confirmed in its name: n3");
+        long version = world.view().version();
+        world.run(LONG);
+        assertThat(world.view().version()).isEqualTo(version);
     }
 
     @Test
-    void excludesNoCandidateWithoutSynchronousSet() {
-        CommitProof none = new CommitProof(List.of(), List.of(candidate(2, 10), candidate(3, 99)));
-        assertThat(none.isMissing()).isFalse();
-        assertThat(none.excluded()).isEmpty();
+    void candidateThatNeverWroteCountsAsStandby() {
+        World world = commitsWaitFor(1);
+        world.get(2).promotes = false;
+
+        world.get(1).silent = true;
+
+        assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(60)))
+                .isTrue();
+        assertThat(world.view().policy().commitsWaitFor()).contains(any(1, 2));
     }
 
     @Test
@@ -197,6 +196,7 @@ class CommitProofTest {
         world.run(LONG);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().data())
                 .containsEntry("reason", Reason.SYNCHRONOUS_QUORUM_MISSING.name());
+        world.get(2).lsn++;
         world.get(2).startAsStandby();
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
     }
@@ -247,17 +247,13 @@ class CommitProofTest {
     private static World commitsWaitFor(int required) {
         World world = SynchronousSetTest.world(3, SynchronousRules.Mode.ON, required);
         assertThat(world.view().policy().commitsWaitFor()).contains(any(required, 2, 3));
+        // a write that waits for its confirmation
+        world.get(1).lsn++;
         return world;
     }
 
     private static ClusterPolicy.Synchronous any(int required, Integer... standbys) {
         return new ClusterPolicy.Synchronous(
                 required, Arrays.stream(standbys).map(NodeId::new).toList());
-    }
-
-    private static Candidate candidate(int node, long end) {
-        ScriptedAgent agent = new ScriptedAgent(new ClusterId("orders"), node);
-        return new Candidate(
-                agent.node, agent.profile, new FreezeAnswer.Position(new Timeline(1), new Lsn(end), new Lsn(end)));
     }
 }

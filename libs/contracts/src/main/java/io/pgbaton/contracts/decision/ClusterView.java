@@ -2,6 +2,7 @@ package io.pgbaton.contracts.decision;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.decision.Decision.Tail;
 import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -66,7 +67,7 @@ public record ClusterView(
     /// registered primary. `timeline` is the timeline that the primary created, once it has reported it. `opened`
     /// records which term created each timeline, oldest first (rule R4), because timeline numbers are not unique.
     /// `before` is the previous primary, kept until this one is seen running, because several candidates can fail
-    /// in a row.
+    /// in a row. `tail` is the WAL that this primary copies before its promotion (rule F5a), kept for as long.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Reign(
             Term term,
@@ -74,7 +75,8 @@ public record ClusterView(
             @Nullable SystemId systemId,
             @Nullable Timeline timeline,
             List<Opened> opened,
-            @Nullable Held before) {
+            @Nullable Held before,
+            @Nullable Tail tail) {
 
         public static final Reign NONE = new Reign(Term.NONE, null, null, null);
 
@@ -85,6 +87,16 @@ public record ClusterView(
         public Reign {
             opened = opened == null ? List.of() : List.copyOf(opened);
             opened = opened.subList(Math.max(0, opened.size() - MOST_OPENED), opened.size());
+        }
+
+        public Reign(
+                Term term,
+                @Nullable NodeId primary,
+                @Nullable SystemId systemId,
+                @Nullable Timeline timeline,
+                List<Opened> opened,
+                @Nullable Held before) {
+            this(term, primary, systemId, timeline, opened, before, null);
         }
 
         public Reign(Term term, @Nullable NodeId primary, @Nullable SystemId systemId, @Nullable Timeline timeline) {

@@ -14,6 +14,9 @@ import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.ServiceAction;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A record in the decision log, `pgbaton.decisions`: a view, a command of the failover service, or a primary's
@@ -123,10 +126,29 @@ public sealed interface Decision {
         }
     }
 
-    /// The remaining WAL of the old primary, fetched from its agent at `url` (rule F5a). The fetch fails after
-    /// `timeoutMillis` without progress. A candidate that cannot fetch a `required` tail completely gives up the
-    /// term, so that the old primary can be selected again.
-    record Tail(NodeId from, String url, long timeoutMillis, boolean required) {}
+    /// The remaining WAL of the old primary or another member, fetched from its agent at `url` (rule F5a). The fetch
+    /// fails after `timeoutMillis` without progress. A candidate that cannot fetch a `required` tail completely
+    /// gives up the term. `next` is the tail that the candidate fetches after this one.
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Tail(
+            NodeId from,
+            String url,
+            long timeoutMillis,
+            boolean required,
+            @Nullable Tail next) {
+
+        @JsonCreator
+        public Tail {}
+
+        public Tail(NodeId from, String url, long timeoutMillis, boolean required) {
+            this(from, url, timeoutMillis, required, null);
+        }
+
+        /// Returns `first` and the tails that follow it.
+        public static List<Tail> sequence(@Nullable Tail first) {
+            return Stream.iterate(first, Objects::nonNull, Tail::next).toList();
+        }
+    }
 
     /// Makes the node stream from `upstream` (rule F8). This needs a reload, but no restart.
     record Follow(ClusterId cluster, long basedOn, Term term, NodeId node, NodeId upstream) implements NodeCommand {}

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param closeCalls the number of minutes of the last hour in which less than half of the lease remained
 /// @param standbyCluster the node's role while its cluster follows an external source, and otherwise null
 /// @param otherManager the failover manager that still runs on this node, or null
+/// @param suppliesWal whether a candidate can copy WAL from this node while it is a standby (rule E1)
 public record AgentReport(
         long heartbeatMillis,
         boolean stopping,
@@ -25,7 +26,8 @@ public record AgentReport(
         List<NodeId> storedMembers,
         int closeCalls,
         @Nullable StandbyClusterRole standbyCluster,
-        @Nullable String otherManager) {
+        @Nullable String otherManager,
+        @Nullable Boolean suppliesWal) {
 
     public enum StandbyClusterRole {
         LEADER,
@@ -48,6 +50,29 @@ public record AgentReport(
             List<NodeId> storedMembers,
             int closeCalls) {
         this(heartbeatMillis, stopping, excused, detached, restoring, storedMembers, closeCalls, null, null);
+    }
+
+    public AgentReport(
+            long heartbeatMillis,
+            boolean stopping,
+            boolean excused,
+            boolean detached,
+            boolean restoring,
+            List<NodeId> storedMembers,
+            int closeCalls,
+            @Nullable StandbyClusterRole standbyCluster,
+            @Nullable String otherManager) {
+        this(
+                heartbeatMillis,
+                stopping,
+                excused,
+                detached,
+                restoring,
+                storedMembers,
+                closeCalls,
+                standbyCluster,
+                otherManager,
+                null);
     }
 
     public boolean leadsStandbyCluster() {

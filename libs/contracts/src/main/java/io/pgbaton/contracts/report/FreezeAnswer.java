@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `primaryPosition` is the last position that a primary sent to this node with a grant request (rule F5b). A
 /// witness responds with nothing else: its promise is in its heartbeat.
+///
+/// `replaced` is true if the data directory was cloned or restored, and has not caught up with a primary since. It may
+/// then lack commits that this node has confirmed (rule E2).
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record FreezeAnswer(
         ClusterId cluster,
@@ -30,7 +33,8 @@ public record FreezeAnswer(
         @Nullable Long aliveMillis,
         @Nullable String refused,
         List<Took> steps,
-        @Nullable PrimaryPosition primaryPosition)
+        @Nullable PrimaryPosition primaryPosition,
+        @Nullable Boolean replaced)
         implements Report {
 
     @JsonCreator
@@ -47,6 +51,18 @@ public record FreezeAnswer(
             @Nullable String refused,
             List<Took> steps) {
         this(cluster, node, term, position, aliveMillis, refused, steps, null);
+    }
+
+    public FreezeAnswer(
+            ClusterId cluster,
+            NodeId node,
+            Term term,
+            @Nullable Position position,
+            @Nullable Long aliveMillis,
+            @Nullable String refused,
+            List<Took> steps,
+            @Nullable PrimaryPosition primaryPosition) {
+        this(cluster, node, term, position, aliveMillis, refused, steps, primaryPosition, null);
     }
 
     /// The duration of a step. `step` is a [Step#key]; newer agents may send other keys.
@@ -120,12 +136,18 @@ public record FreezeAnswer(
 
     /// Returns a copy with the given step durations.
     public FreezeAnswer after(List<Took> took) {
-        return new FreezeAnswer(cluster, node, term, position, aliveMillis, refused, took, primaryPosition);
+        return new FreezeAnswer(cluster, node, term, position, aliveMillis, refused, took, primaryPosition, replaced);
     }
 
     /// The same answer, with the primary's last known position.
     public FreezeAnswer withPrimaryPosition(@Nullable PrimaryPosition known) {
-        return new FreezeAnswer(cluster, node, term, position, aliveMillis, refused, steps, known);
+        return new FreezeAnswer(cluster, node, term, position, aliveMillis, refused, steps, known, replaced);
+    }
+
+    /// The same answer from a node whose data directory was replaced or not.
+    public FreezeAnswer withReplacedData(boolean isReplaced) {
+        return new FreezeAnswer(
+                cluster, node, term, position, aliveMillis, refused, steps, primaryPosition, isReplaced ? true : null);
     }
 
     public static FreezeAnswer ofWitness(ClusterId cluster, NodeId node, Term term, @Nullable PrimaryPosition known) {

@@ -21,6 +21,19 @@ public record PrimaryPosition(Term term, Timeline timeline, Lsn written) {
                 : Optional.empty();
     }
 
+    /// The position that a standby has replayed, which its primary must have written. Empty for any other heartbeat.
+    public static Optional<PrimaryPosition> replayedIn(Heartbeat heartbeat) {
+        Heartbeat.Wal wal = heartbeat.server().wal();
+        return heartbeat.servesAs(Role.STANDBY) && wal != null && wal.replayed() != null
+                ? Optional.of(new PrimaryPosition(heartbeat.standing().term(), wal.timeline(), wal.replayed()))
+                : Optional.empty();
+    }
+
+    /// Whether WAL that ends at `end` on the timeline `on` has not reached this position.
+    public boolean isBeyond(Timeline on, Lsn end) {
+        return timeline.equals(on) ? written.compareTo(end) > 0 : timeline.compareTo(on) > 0;
+    }
+
     /// This position, unless `other` is from a newer term or further in the same term.
     public PrimaryPosition orLater(@Nullable PrimaryPosition other) {
         boolean later = other != null

@@ -85,6 +85,29 @@ final class ElectionDrills {
         awaitSuccessor();
     }
 
+    /// The only standby that confirms commits is restored from a backup. The failover services restart, so that only
+    /// its agent knows that when the primary is lost.
+    void confirmerRestored() {
+        others.forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
+        run(20_000, 21_000);
+        added.disk().backup = added.server().files().copy();
+        run(2_000, 3_000);
+        new DataDirectories(cluster).discard(added);
+        cluster.runUntil(_ -> added.disk().backup == null, LONG);
+        cluster.network().cut(primary.address(), added.address());
+        run(25_000, 26_000);
+        cluster.services().members().forEach(service -> {
+            service.restart();
+            cluster.services().start(service);
+        });
+        run(10_000, 11_000);
+        primary.server().kill();
+        run(100, 200);
+        primary.powerOff();
+        run(20_000, 21_000);
+        primary.boot();
+    }
+
     private boolean isSynchronous(SimulatedHost standby) {
         return cluster.view()
                 .policy()

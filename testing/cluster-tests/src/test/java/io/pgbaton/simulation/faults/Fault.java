@@ -45,7 +45,10 @@ public enum Fault {
     KAFKA_DATA_LOST(4),
     HOST_SHUT_DOWN(5),
     REBOOT_WITHOUT_KAFKA(5),
-    POLICY_CHANGED(4);
+    POLICY_CHANGED(4),
+    DISK_REVERTED(2),
+    HOOK_FAILS(3),
+    BACKUP_TAKEN(3);
 
     private final int weight;
 

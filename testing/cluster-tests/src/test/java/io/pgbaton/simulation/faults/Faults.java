@@ -10,7 +10,6 @@ import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
 import io.pgbaton.simulation.node.NodeDisk;
-import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import io.pgbaton.simulation.service.SimulatedService;
 import java.util.ArrayList;
@@ -140,7 +139,13 @@ public final class Faults {
                 }
             }
             case PROMOTED_BY_HAND -> promoteManually(host);
-            case BACKUP_RESTORED -> restoreBackup(host, time);
+            case BACKUP_RESTORED -> undo(time, new DataDirectories(cluster).backup(host));
+            case DISK_REVERTED -> undo(time, new DataDirectories(cluster).snapshot(host));
+            case BACKUP_TAKEN -> host.disk().backup = host.server().files().copy();
+            case HOOK_FAILS -> {
+                host.disk().prePromoteSucceeds = false;
+                undo(3 * time, () -> host.disk().prePromoteSucceeds = null);
+            }
             case REWIND_IDLE -> {
                 host.disk().noOpRewind = true;
                 undo(10 * time, () -> host.disk().noOpRewind = false);
@@ -417,23 +422,6 @@ public final class Faults {
                     .promotedManually(host.node(), host.server().program().incarnation());
             host.server().promote(host.server().program().incarnation());
         }
-    }
-
-    /// Replaces a standby's data directory with an older copy.
-    private void restoreBackup(SimulatedHost host, long time) {
-        DataFiles backup = host.server().files().copy();
-        undo(time, () -> {
-            DataFiles files = host.server().files();
-            if (host.server().inRecovery()
-                    && host.isPowered()
-                    && !files.isRebuildIncomplete
-                    && files.system.equals(backup.system)) {
-                cluster.invariants().backupRestored();
-                cluster.invariants().stateOutdated(host.node());
-                host.server().kill();
-                host.server().files().replaceWith(backup);
-            }
-        });
     }
 
     /// Reverts all faults.

@@ -55,8 +55,7 @@ public enum Mutation {
     ANY_CONNECTION,
     /// F5, S3: a primary reports a view version before commits wait for that view's standbys.
     QUORUM_UNPROVEN,
-    /// F5: a standby that only the newer of two synchronous sets names cannot be chosen.
-    EVERY_SET_REQUIRED,
+
     /// R2: a rewind is trusted by its exit status and is not recorded.
     REWIND_BELIEVED,
     /// F5, F6: a standby is promoted regardless of its lag.
@@ -191,6 +190,14 @@ public enum Mutation {
     HOOK_IGNORED,
     /// P3: the synchronous set does not change for the target of an operation's switchover.
     TARGET_STAYS_ASYNCHRONOUS,
+    /// E1: a candidate copies WAL only from the last writer.
+    NO_COPY_FROM_STANDBYS,
+    /// E1, E2: the failover service ignores how far the standbys have replayed.
+    REPLAY_IGNORED,
+    /// E2: an agent does not report that its data directory was replaced.
+    REPLACEMENT_NOT_REPORTED,
+    /// E3: the response of a failed candidate does not count.
+    FAILED_CANDIDATE_IGNORED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
@@ -29,7 +30,6 @@ import io.pgbaton.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,6 @@ public final class Mutations {
 
     private Heartbeat.@Nullable Standing lastOfPrimary;
     private long primaryEnd;
-    private Optional<ClusterPolicy.Synchronous> adoptedSet = Optional.empty();
 
     public Mutations(Set<Mutation> mutations) {
         all.addAll(mutations);
@@ -81,14 +80,13 @@ public final class Mutations {
 
     /// The view as an agent reads it without the rules L8 and L9.
     public Decision asReadByAgent(Decision decision, ClusterView known) {
-        if (decision instanceof Decision.Promote promote
-                && promote.tail() != null
-                && (has(Mutation.NO_TAIL) || has(Mutation.TAIL_OPTIONAL))) {
-            Decision.Tail tail = promote.tail();
-            Decision.Tail read = has(Mutation.NO_TAIL)
-                    ? null
-                    : new Decision.Tail(tail.from(), tail.url(), tail.timeoutMillis(), false);
-            return new Decision.Promote(promote.cluster(), promote.basedOn(), promote.term(), promote.node(), read);
+        if (decision instanceof Decision.Promote promote && !all.isEmpty()) {
+            return new Decision.Promote(
+                    promote.cluster(),
+                    promote.basedOn(),
+                    promote.term(),
+                    promote.node(),
+                    asRead(promote.tail(), known));
         }
         if (all.isEmpty() || !(decision instanceof Decision.ViewChanged changed)) {
             return decision;
@@ -122,6 +120,54 @@ public final class Mutations {
                 new Decision.ViewChanged(read, changed.basedOn(), changed.reason(), changed.explanation()), known);
     }
 
+    private Decision.@Nullable Tail asRead(Decision.@Nullable Tail tail, ClusterView view) {
+        if (tail == null || has(Mutation.NO_TAIL)) {
+            return null;
+        }
+        Decision.Tail next = asRead(tail.next(), view);
+        boolean fromStandby = view.reign()
+                .held()
+                .filter(last -> !last.node().equals(tail.from()))
+                .isPresent();
+        return fromStandby && has(Mutation.NO_COPY_FROM_STANDBYS)
+                ? next
+                : new Decision.Tail(
+                        tail.from(),
+                        tail.url(),
+                        tail.timeoutMillis(),
+                        tail.required() && !has(Mutation.TAIL_OPTIONAL),
+                        next);
+    }
+
+    private static Report withoutReplay(Report report) {
+        if (report instanceof FreezeAnswer answer && answer.position() != null) {
+            FreezeAnswer.Position end = answer.position();
+            FreezeAnswer.Position unreplayed = new FreezeAnswer.Position(end.timeline(), end.furthest(), new Lsn(0));
+            return FreezeAnswer.promised(answer.cluster(), answer.node(), answer.term(), unreplayed)
+                    .withReplacedData(answer.replaced() != null);
+        }
+        if (report instanceof Heartbeat heartbeat
+                && heartbeat.servesAs(Role.STANDBY)
+                && heartbeat.server().wal() != null) {
+            Heartbeat.Wal wal = heartbeat.server().wal();
+            Heartbeat.Server server = heartbeat.server();
+            Heartbeat.Wal unreplayed =
+                    new Heartbeat.Wal(wal.timeline(), null, wal.flushed(), wal.received(), new Lsn(0));
+            return withServer(
+                    heartbeat,
+                    new Heartbeat.Server(
+                            server.state(),
+                            server.role(),
+                            server.systemId(),
+                            unreplayed,
+                            server.replication(),
+                            null,
+                            null,
+                            server.progress()));
+        }
+        return report;
+    }
+
     private boolean isIgnoredRepetition(Inbound inbound, ClusterView view) {
         if (!has(Mutation.REPEATS_IGNORED)
                 || !(inbound instanceof Inbound.ReportIn(int _, Heartbeat heartbeat))
@@ -142,7 +188,13 @@ public final class Mutations {
                         || !heartbeat.servesAs(Role.PRIMARY)
                         || !(view.phase() instanceof Phase.Freezing);
             case Inbound.ReportIn(int _, FreezeAnswer answer) ->
-                !has(Mutation.NO_FENCED_CANDIDATE) || !view.isPrimary(answer.node());
+                !view.isPrimary(answer.node())
+                        || !(has(Mutation.NO_FENCED_CANDIDATE)
+                                || (has(Mutation.FAILED_CANDIDATE_IGNORED)
+                                        && view.reign()
+                                                .held()
+                                                .filter(last -> !last.node().equals(answer.node()))
+                                                .isPresent()));
             case Inbound.ReportIn _,
                     Inbound.PositionIn _,
                     Inbound.DecisionIn _,
@@ -225,13 +277,13 @@ public final class Mutations {
                 && heartbeat.servesAs(Role.STANDBY)) {
             return new Inbound.ReportIn(partition, asStarting(heartbeat));
         }
-        if (has(Mutation.EVERY_SET_REQUIRED) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
-            return new Inbound.ReportIn(partition, refusedOutsideAdoptedSet(report, view));
-        }
         if (has(Mutation.LAG_LIMIT_DESPITE_PROOF)
                 && view.policy().commitsWaitFor().isPresent()
                 && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, refusedBeyondLagLimit(report));
+        }
+        if (has(Mutation.REPLAY_IGNORED) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
+            return new Inbound.ReportIn(partition, withoutReplay(report));
         }
         boolean anyAgent = has(Mutation.ANY_AGENT) || (has(Mutation.FIRST_AGENT_KEPT) && view.version() == 0);
         if (anyAgent && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
@@ -375,20 +427,6 @@ public final class Mutations {
                 heartbeat.beat(),
                 new Heartbeat.Standing(standing.term(), standing.promised(), fenced, standing.view()),
                 heartbeat.server());
-    }
-
-    /// The promise of a refused node counts, but the node is not chosen.
-    private Report refusedOutsideAdoptedSet(Report report, ClusterView view) {
-        if (report instanceof Heartbeat heartbeat
-                && view.isPrimary(heartbeat.node())
-                && heartbeat.standing().view() == view.version()) {
-            adoptedSet = view.policy().commitsWaitFor();
-        }
-        return report instanceof FreezeAnswer answer
-                        && answer.position() != null
-                        && adoptedSet.filter(set -> !set.has(answer.node())).isPresent()
-                ? FreezeAnswer.refused(answer.cluster(), answer.node(), answer.term(), answer.position(), "mutation")
-                : report;
     }
 
     private Report refusedBeyondLagLimit(Report report) {

@@ -56,8 +56,8 @@ public record AgentEnvironment(Self self, Host host, World world) {
         /// `pg_promote` is about to be called under `term`.
         void promoting(NodeId node, io.pgbaton.contracts.id.Term term, long basedOn);
 
-        /// The old primary's whole WAL tail, which ends with `tail`, was fetched for a promotion under `term`.
-        void rescued(NodeId node, io.pgbaton.contracts.id.Term term, Wal tail);
+        /// The whole WAL tail of `source`, which ends with `tail`, was fetched for a promotion under `term`.
+        void rescued(NodeId node, NodeId source, io.pgbaton.contracts.id.Term term, Wal tail);
 
         /// A heartbeat of a writable server with this position has been stored.
         void positionReported(NodeId node, long position);

@@ -143,7 +143,9 @@ final class FreezeHandler {
             executor.failed();
             return;
         }
-        agent.answer(promised(move.election()));
+        agent.answer(promised(move.election())
+                .withReplacedData(
+                        env.host().disk().replaced && !env.world().mutations().has(Mutation.REPLACEMENT_NOT_REPORTED)));
         answered = move.asked();
         agent.beat();
         executor.done();

@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.PrimaryPosition;
+import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedReplay;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,12 @@ public final class NodeDisk {
     /// Whether the disk is full. Files can still be read and deleted.
     public boolean full;
 
+    /// The file `replaced`.
+    public boolean replaced;
+
+    /// The backup that the next clone restores instead of copying the primary.
+    public @Nullable DataFiles backup;
+
     /// The file `detached`.
     public boolean detached;
 
@@ -75,6 +82,17 @@ public final class NodeDisk {
 
     public NodeDisk(NodeProfile configured) {
         this.configured = configured;
+    }
+
+    /// Changes `priority` and `location` in the configuration file.
+    public void configure(int priority, String location) {
+        configured = new NodeProfile(
+                configured.name(),
+                configured.kind(),
+                new NodeProfile.Election(priority, location, true),
+                configured.address(),
+                configured.software(),
+                configured.upstream());
     }
 
     /// Which files of the state directory are missing when the agent restarts.

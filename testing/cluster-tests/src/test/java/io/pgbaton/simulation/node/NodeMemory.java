@@ -1,5 +1,6 @@
 package io.pgbaton.simulation.node;
 
+import io.pgbaton.agent.decide.CatchUp;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.contracts.id.Term;
@@ -20,6 +21,8 @@ final class NodeMemory {
     private final NodeDisk disk;
     private final Mutations mutations;
     private @Nullable PrimaryPosition position;
+    private @Nullable PrimaryPosition fresh;
+    private final CatchUp catchUp = new CatchUp();
     private @Nullable Term votesFrom;
     private long offeredAt = -OFFER_EVERY;
 
@@ -49,10 +52,13 @@ final class NodeMemory {
 
     void note(@Nullable PrimaryPosition published) {
         position = published == null ? position : published.orLater(position);
+        fresh = published;
     }
 
     /// Runs once per heartbeat interval: stores what is new, and returns the offer that is due.
     Optional<ViewOffer> upkeep(DecisionLog log, Heartbeat last, boolean leaseHeld, long now) {
+        disk.replaced &= !catchUp.isComplete(last, fresh);
+        fresh = null;
         if (!disk.full
                 && position != null
                 && position.needsStoring(disk.position, last.server().wal())) {

@@ -16,6 +16,7 @@ import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.ParameterReport;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
@@ -67,6 +68,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
         @Nullable
         AgentReport agent;
+
+        @Nullable
+        NodeProfile profile;
 
         long interruptions;
         ObservedServer observed;
@@ -241,6 +245,12 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         }
     }
 
+    /// An agent of an earlier release serves its WAL only when it is fenced.
+    boolean servesWal() {
+        return !env.host().disk().earlierRelease
+                || !standing().mayWrite(standing().term());
+    }
+
     boolean isStopping() {
         return currentRun().stopping;
     }
@@ -408,6 +418,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         AgentReport agent = terms().report();
         changed |= !Objects.equals(agent, current.agent);
         current.agent = agent;
+        changed |= !env.host().disk().configured.equals(current.profile);
+        current.profile = env.host().disk().configured;
         changed |= current.fitness.update(
                 env.host().disk(), current.log.view(), millis, env.world().mutations());
         if (changed || millis - current.described >= DESCRIBE_EVERY) {

@@ -45,7 +45,8 @@ final class SimulatedPromoter {
         private final Decision.Promote command;
         private final int session;
         private long deadline;
-        private boolean responded;
+        /// The number of WAL tails whose source has responded or timed out.
+        private int responded;
         private PromotionStep.Progress progress = PromotionStep.Progress.NONE.withHook(
                 env.host().disk().prePromoteSucceeds == null ? PromotionStep.Hook.PASSED : PromotionStep.Hook.PENDING);
 
@@ -114,6 +115,7 @@ final class SimulatedPromoter {
                 executor.commits().prepare(agent.log().view());
             }
             if (progress.writable() || executor.commits().isPrepared(agent.log().view())) {
+                env.host().disk().replaced = false;
                 agent.change(standing -> standing.promise(command.term()), this::lead);
             } else {
                 program.after(POLL_INTERVAL, this::step);
@@ -166,11 +168,12 @@ final class SimulatedPromoter {
             executor.done();
         }
 
-        /// Rule F5a: the old primary's agent serves the WAL from disk, whether or not its server runs.
+        /// Rule F5a: another member's agent serves the WAL from disk, whether or not its server runs.
         private void fetch(Decision.Tail tail) {
+            int number = progress.tails().size();
             program.after(tail.timeoutMillis() * MILLION, () -> {
-                if (!responded) {
-                    responded = true;
+                if (responded == number) {
+                    responded++;
                     finishFetch(false);
                 }
             });
@@ -178,21 +181,25 @@ final class SimulatedPromoter {
             env.world().network().stream(env.host().address(), peerAddress, () -> {
                 SimulatedAgent old = env.world().peers().agent(tail.from());
                 SimulatedPostgres lost = env.world().peers().server(tail.from());
-                if (old == null || lost == null || !old.program().isRunning() || lost.files().isRebuildIncomplete) {
+                if (old == null
+                        || lost == null
+                        || !old.program().isRunning()
+                        || lost.files().isRebuildIncomplete
+                        || !old.servesWal()) {
                     return;
                 }
                 Wal log = lost.files().wal;
                 env.world().network().stream(
-                        peerAddress, env.host().address(), program.callback(() -> download(tail, log)));
+                        peerAddress, env.host().address(), program.callback(() -> download(tail, number, log)));
             });
         }
 
         /// The download continues for as long as the old primary's agent delivers.
-        private void download(Decision.Tail tail, Wal log) {
-            if (responded) {
+        private void download(Decision.Tail tail, int number, Wal log) {
+            if (responded != number) {
                 return;
             }
-            responded = true;
+            responded++;
             long limit = env.world().mutations().has(Mutation.FIXED_TAIL_TIMEOUT)
                     ? program.clock().nanos() + tail.timeoutMillis() * MILLION
                     : Long.MAX_VALUE;
@@ -203,7 +210,7 @@ final class SimulatedPromoter {
                             () -> delivers(tail.from())
                                     && program.clock().nanos() < limit
                                     && !agent.log().supersedes(command.term()),
-                            complete -> finishFetch(complete && append(log)));
+                            complete -> finishFetch(complete && append(tail.from(), log)));
         }
 
         private boolean delivers(NodeId source) {
@@ -217,14 +224,16 @@ final class SimulatedPromoter {
                                     env.host().address());
         }
 
-        private boolean append(Wal log) {
+        private boolean append(NodeId source, Wal log) {
             Wal own = server.files().wal;
-            boolean fits = server.inRecovery() && log.contains(own) && log.timeline() == own.timeline();
-            if (fits) {
-                server.appendTail(log);
-                env.world().observer().rescued(env.self().node(), command.term(), log);
+            if (!server.inRecovery() || log.timeline() != own.timeline()) {
+                return false;
             }
-            return fits;
+            if (log.contains(own)) {
+                server.appendTail(log);
+                env.world().observer().rescued(env.self().node(), source, command.term(), log);
+            }
+            return log.contains(own) || own.contains(log);
         }
 
         /// Continues when the tail has arrived or the fetch has failed.

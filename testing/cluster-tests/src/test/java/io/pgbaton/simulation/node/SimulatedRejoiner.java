@@ -139,11 +139,21 @@ final class SimulatedRejoiner {
                         && !env.host().disk().full) {
                     lineage.forget();
                     source.files().flush();
-                    server.files().replaceWith(source.files());
+                    install(source.files());
                 }
                 executor.done();
             });
         });
+    }
+
+    /// Restores the node's backup if it has one of this history, and otherwise copies `source`.
+    private void install(DataFiles source) {
+        NodeDisk disk = env.host().disk();
+        DataFiles backup = disk.backup;
+        disk.backup = null;
+        disk.replaced = true;
+        boolean usable = backup != null && backup.system.equals(source.system) && source.wal.contains(backup.wal);
+        server.files().replaceWith(backup != null && usable ? backup : source);
     }
 
     private boolean mayReplace(Decision.Clone command) {
@@ -214,6 +224,7 @@ final class SimulatedRejoiner {
             Term term = agent.log().view().term();
             replaceFiles(target, files -> {
                 server.files().rewindTo(files);
+                env.host().disk().replaced = true;
                 if (term.equals(agent.log().view().term())) {
                     lineage.recordCopy();
                 }
@@ -287,7 +298,7 @@ final class SimulatedRejoiner {
 
     private void rebuild(NodeId upstream, SimulatedPostgres source, long interruptions) {
         replaceFiles(new Target(upstream, source, interruptions), files -> {
-            server.files().replaceWith(files);
+            install(files);
             env.host().disk().tried = env.host().disk().tried.withClone();
             clonedUnder = agent.log().view().term();
             clonedAt = program.clock().nanos();

@@ -86,7 +86,10 @@ public final class SimulatedTerms {
                                 : disk.view.members().stream()
                                         .map(ClusterView.Member::node)
                                         .toList(),
-                        0);
+                        0,
+                        null,
+                        null,
+                        true);
     }
 
     public boolean holdsLease() {

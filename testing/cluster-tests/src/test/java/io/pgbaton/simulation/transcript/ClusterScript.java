@@ -32,6 +32,7 @@ final class ClusterScript {
 
     private final SimulatedCluster cluster;
     private final TranscriptRecorder recorder;
+    private Runnable snapshot = () -> {};
 
     private ClusterScript(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -125,6 +126,8 @@ final class ClusterScript {
             }
             case "block-pooler" -> host.disk().busyPooler = true;
             case "swap-data" -> host.server().files().system = new SystemId("7400000000000000099");
+            case "snapshot" -> snapshot = new DataDirectories(cluster).snapshot(host);
+            case "revert" -> snapshot.run();
             case "restore" -> new DataDirectories(cluster).restore(host);
             case "upgrade" -> new DataDirectories(cluster).upgrade(host);
             case "discard" -> new DataDirectories(cluster).discard(host);

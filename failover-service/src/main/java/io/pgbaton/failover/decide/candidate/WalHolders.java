@@ -1,0 +1,79 @@
+package io.pgbaton.failover.decide.candidate;
+
+import io.pgbaton.assessment.Candidate;
+import io.pgbaton.assessment.CommitProof;
+import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.FreezeAnswer;
+import io.pgbaton.failover.decide.state.Situation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Determines what the responses to an election prove about the cluster's WAL (rules E1, E2).
+public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
+
+    public Optional<Candidate> furthest() {
+        return answers.all().stream().max(Candidate.BY_POSITION);
+    }
+
+    /// The response from which every candidate with less WAL must copy. A standby with an agent of an earlier release
+    /// cannot supply WAL, so it is passed over unless commits have waited for it.
+    public Optional<Candidate> source() {
+        return answers.all().stream()
+                .filter(response -> response.resumes()
+                        || !situation.of(response.node()).withholdsWal()
+                        || situation.view().isPrimary(response.node())
+                        || situation.synchronousSets().stream().anyMatch(set -> set.has(response.node())))
+                .max(Candidate.BY_POSITION);
+    }
+
+    /// Whether the node's data directory still has all WAL that it ever had. Only replayed WAL counts against a former
+    /// primary, because a crash can leave an incomplete record on its standbys.
+    public boolean isIntact(Candidate response) {
+        boolean replaced = situation
+                .of(response.node())
+                .answerTo(freezing.next())
+                .map(FreezeAnswer::replaced)
+                .orElse(false);
+        return !replaced
+                && !situation.hasLostWal(response.node(), response.position())
+                && !(response.node().equals(situation.lastWriter())
+                        && answers.all().stream()
+                                .anyMatch(other -> hasReplayedMore(other.position(), response.position())));
+    }
+
+    private boolean hasReplayedMore(FreezeAnswer.Position other, FreezeAnswer.Position own) {
+        return other.timeline().equals(own.timeline())
+                ? other.replayed().compareTo(own.furthest()) > 0
+                : other.timeline().compareTo(own.timeline()) > 0 && !situation.isUnconfirmed(other.timeline());
+    }
+
+    /// Whether the furthest response has every commit that was acknowledged with synchronous replication.
+    public CommitProof proof() {
+        Set<NodeId> intact = answers.all().stream()
+                .filter(response ->
+                        isIntact(response) && (response.resumes() || !situation.isImpersonated(response.node())))
+                .map(Candidate::node)
+                .collect(Collectors.toSet());
+        return freezing.cause() == Reason.LOSS_ACCEPTED || (intact.contains(situation.primary()) && hasInheritedAll())
+                ? new CommitProof(List.of(), intact)
+                : situation.commitProof(intact);
+    }
+
+    /// The view's primary had every earlier commit when it was chosen, unless it still had to copy WAL.
+    private boolean hasInheritedAll() {
+        return Decision.Tail.sequence(situation.view().reign().tail()).stream().noneMatch(Decision.Tail::required)
+                || answers.of(situation.primary())
+                        .filter(own -> situation.isUnconfirmed(own.position().timeline()))
+                        .isPresent();
+    }
+
+    /// Whether a former primary has responded with all of its WAL, so that no candidate can lose any.
+    public boolean hasLastWrites() {
+        return answers.formerPrimaries().stream().anyMatch(this::isIntact);
+    }
+}
