@@ -53,7 +53,7 @@ public final class Membership {
         boolean needed = !situation.orders().unregistered().contains(node)
                 || member.electable()
                 || situation.view().isPrimary(node)
-                || situation.synchronousSets().stream().anyMatch(set -> set.has(node))
+                || situation.state().leaseHistory().mayWaitFor(node)
                 || situation.view().members().stream().anyMatch(other -> node.equals(other.upstream()));
         if (!needed) {
             boolean witness = member.profile().kind() == NodeProfile.Kind.WITNESS;
