@@ -4,6 +4,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Pure rules for an operator's request to replace a standby's data (rule R2).
 public final class ReinitRules {
@@ -17,11 +18,15 @@ public final class ReinitRules {
     }
 
     /// Returns why the cluster may need this node's data. It is checked before and during the copy.
-    public static Optional<String> objection(DecisionLog log, Decision.Clone command) {
+    ///
+    /// An election cannot choose another node while the source accepts writes, and may only reaffirm it (rule F10).
+    /// `sourceWritable` is therefore consulted whenever the cluster is not steady.
+    public static Optional<String> objection(DecisionLog log, Decision.Clone command, BooleanSupplier sourceWritable) {
         if (log.isSelfPrimary()) {
             return Optional.of("this node is the primary");
         }
-        return log.view().phase() instanceof Phase.Steady && log.view().term().equals(command.term())
+        return log.view().isPrimary(command.upstream())
+                        && (log.view().phase() instanceof Phase.Steady || sourceWritable.getAsBoolean())
                 ? Optional.empty()
                 : Optional.of("a failover or switchover started after the request");
     }

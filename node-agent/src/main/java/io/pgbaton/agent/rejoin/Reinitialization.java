@@ -6,6 +6,7 @@ import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.EventKind;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs `pgbaton node reinit`. The request is attempted once. If the copy fails or an election opens, the server
+/// Runs `pgbaton node reinit`. The request is attempted once. If the copy fails or the primary is lost, the server
 /// starts again with its old data.
 record Reinitialization(
         ServerContext server,
@@ -37,7 +38,7 @@ record Reinitialization(
             if (outcome.done()) {
                 report.cloned("Reinitialized from " + view().nameOf(command.upstream()) + ": " + outcome.message());
             } else {
-                reportFailure(objection(command).orElse(outcome.message()));
+                reportFailure(outcome.message());
             }
         } catch (SQLException | IOException e) {
             reportFailure(ServerContext.oneLine(e));
@@ -47,7 +48,8 @@ record Reinitialization(
     private Postgres.Outcome replaceData(Decision.Clone command) throws SQLException, IOException {
         ReplicationSettings settings = new ReplicationSettings(server.config(), this::view);
         Conninfo source = settings.conninfoOf(view(), command.upstream());
-        Optional<String> obstacle = objection(command)
+        SourceProbe probe = new SourceProbe(Sessions.of(server.config()), source);
+        Optional<String> obstacle = objection(command, probe)
                 .or(() -> new CloneCheck(server, cluster, attempts).mismatch(settings.forStreaming(source)))
                 .or(() -> new CheckpointWait(server).primaryInRecovery(source, view().nameOf(command.upstream())));
         obstacle = obstacle.isPresent() ? obstacle : rebuild.obstacle(source);
@@ -56,12 +58,15 @@ record Reinitialization(
         }
         // A shutdown checkpoint would be wasted, and a stuck server would not complete it.
         Postgres.Outcome stopped = stop();
-        return stopped.done()
+        Postgres.Outcome outcome = stopped.done()
                 ? rebuild.replace(
                         source,
                         Objects.requireNonNull(command.options()),
-                        () -> objection(command).isPresent())
+                        () -> objection(command, probe).isPresent())
                 : stopped;
+        return outcome.done()
+                ? outcome
+                : objection(command, probe).map(Postgres.Outcome::failed).orElse(outcome);
     }
 
     private Postgres.Outcome stop() {
@@ -73,9 +78,9 @@ record Reinitialization(
         return killed;
     }
 
-    private Optional<String> objection(Decision.Clone command) {
+    private Optional<String> objection(Decision.Clone command, SourceProbe probe) {
         boolean writable = server.observer().last().runsAs(Role.PRIMARY);
-        return ReinitRules.objection(cluster.decisions().log(), command)
+        return ReinitRules.objection(cluster.decisions().log(), command, probe::isWritable)
                 .or(() -> Optional.of("this server accepts writes").filter(_ -> writable));
     }
 

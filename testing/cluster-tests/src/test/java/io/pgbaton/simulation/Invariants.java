@@ -115,6 +115,11 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         waste.repairing(standby, primary, repair);
     }
 
+    @Override
+    public void copyAbandoned(NodeId node, NodeId primary) {
+        throw new Violation("R2: n" + node + " ended its copy of n" + primary + ", which is still the primary");
+    }
+
     public List<String> traceLines() {
         return List.copyOf(traceLines);
     }

@@ -138,6 +138,8 @@ public enum Mutation {
     STUCK_START_IGNORED,
     /// R2: a reinitialization continues although an election needs the old data.
     REINIT_IGNORES_ELECTION,
+    /// R2: every election cancels a reinitialization, even if the primary keeps running.
+    REINIT_ENDS_AT_ANY_ELECTION,
     /// R2: a node is cloned if `pg_rewind` finds the fork but requires no rewind.
     UNAPPLIED_WAL_CLONED,
     /// R4: the timeline of a promotion that the view did not record is never compared with the primary's.

@@ -89,6 +89,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.FIXED_TAIL_TIMEOUT), Optional.of(Drill.LONG_TAIL), 10),
             new MutationCase(Set.of(Mutation.PARTIAL_RECORD_DIVERGES), Optional.of(Drill.LOST_INSIDE_RECORD), 10),
             new MutationCase(Set.of(Mutation.REINIT_IGNORES_ELECTION), Optional.of(Drill.LOST_DURING_REINIT), 10),
+            new MutationCase(Set.of(Mutation.REINIT_ENDS_AT_ANY_ELECTION), Optional.empty(), 150),
             new MutationCase(
                     Set.of(Mutation.FINAL_POSITION_NOT_REPORTED), Optional.of(Drill.DETACHED_BEFORE_SHUTDOWN), 100),
             new MutationCase(

@@ -65,6 +65,9 @@ public record AgentEnvironment(Self self, Host host, World world) {
         /// A repair was chosen for `standby` after a comparison with `primary`.
         void repairing(SimulatedPostgres standby, SimulatedPostgres primary, Repair repair);
 
+        /// An agent has canceled its copy of a primary that is reachable and accepts writes.
+        void copyAbandoned(NodeId node, NodeId primary);
+
         /// A step was chosen and is executed next.
         void step(NodeId node, Object step);
     }

@@ -17,6 +17,7 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.faults.Mutation;
+import io.pgbaton.simulation.faults.Mutations;
 import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import io.pgbaton.simulation.runtime.Program;
@@ -124,14 +125,14 @@ final class SimulatedRejoiner {
     /// Runs `pgbaton node reinit`. The old data stays until the copy is complete.
     void reinitialize(Decision.Clone command) {
         source(command.upstream(), agent.interruptions(), source -> {
-            if (!mayReplace(command) || !source.isWritable()) {
+            if (!mayReplace(command, source) || !source.isWritable()) {
                 executor.done();
                 return;
             }
             int incarnation = source.program().incarnation();
             rebuilding = true;
             server.kill();
-            executor.work().run(WorkProgress.Activity.CLONE, DATABASE_BYTES, () -> mayReplace(command), complete -> {
+            executor.work().run(WorkProgress.Activity.CLONE, DATABASE_BYTES, () -> mayReplace(command, source), complete -> {
                 rebuilding = false;
                 if (complete
                         && source.program().incarnation() == incarnation
@@ -156,9 +157,20 @@ final class SimulatedRejoiner {
         server.files().replaceWith(backup != null && usable ? backup : source);
     }
 
-    private boolean mayReplace(Decision.Clone command) {
-        return env.world().mutations().has(Mutation.REINIT_IGNORES_ELECTION)
-                || ReinitRules.objection(agent.log(), command).isEmpty();
+    private boolean mayReplace(Decision.Clone command, SimulatedPostgres source) {
+        String own = env.host().address();
+        String peer = env.world().peers().address(source.node());
+        boolean writable = source.isWritable()
+                && env.world().network().carries(own, peer)
+                && env.world().network().carries(peer, own);
+        Mutations mutations = env.world().mutations();
+        boolean seen = writable && !mutations.has(Mutation.REINIT_ENDS_AT_ANY_ELECTION);
+        boolean continues = mutations.has(Mutation.REINIT_IGNORES_ELECTION)
+                || ReinitRules.objection(agent.log(), command, () -> seen).isEmpty();
+        if (!continues && rebuilding && writable && agent.log().view().isPrimary(source.node())) {
+            env.world().observer().copyAbandoned(server.node(), source.node());
+        }
+        return continues;
     }
 
     private void reattach(NodeId upstream, long interruptions, boolean trusting) {
