@@ -173,7 +173,7 @@ public final class FitnessWatch implements Runnable {
     }
 
     private Duration intervalAfter(Fitness next, boolean requested) {
-        if (inspector.isArchiverSlow()) {
+        if (inspector.hasSuspicion()) {
             return RECHECK_INTERVAL;
         }
         if (next.defects().isEmpty()) {

@@ -33,6 +33,7 @@ final class ServerInspector {
     private final StartChecks start;
     private final DatabaseChecks databases;
     private final LoginChecks logins;
+    private final SenderChecks senders;
     private final Map<String, List<Defect>> results = new LinkedHashMap<>();
     private final List<Defect> unknown = new ArrayList<>();
     private Map<String, Long> nextLimits = Map.of();
@@ -50,6 +51,7 @@ final class ServerInspector {
         this.start = new StartChecks(server);
         this.databases = new DatabaseChecks(server, session);
         this.logins = new LoginChecks(server);
+        this.senders = new SenderChecks(server, session);
     }
 
     /// A `thorough` inspection includes the logins that rarely change their result.
@@ -70,9 +72,9 @@ final class ServerInspector {
         return new Fitness(distinct.values().stream().limit(MAX_DEFECTS).toList(), nextLimits, List.of());
     }
 
-    /// Whether the next inspection may find the archiver stalled.
-    boolean isArchiverSlow() {
-        return archiverIdle.compareTo(ARCHIVER_SLOW) > 0;
+    /// Whether the next inspection may find the archiver stalled, or a WAL sender foreign.
+    boolean hasSuspicion() {
+        return archiverIdle.compareTo(ARCHIVER_SLOW) > 0 || senders.hasSuspects();
     }
 
     private void inspect(ClusterView view, ServerSettings settings, boolean requested) {
@@ -100,9 +102,7 @@ final class ServerInspector {
         check(
                 "roles",
                 () -> primary ? session.query(connection -> logins.ofRoles(connection, Instant.now())) : List.of());
-        check(
-                "replication clients",
-                () -> primary ? session.query(connection -> SenderChecks.run(connection, view)) : List.of());
+        check("replication clients", () -> senders.run(view));
         check("own login", () -> thorough ? logins.ofOwnServer() : List.of());
         check(
                 "peers",

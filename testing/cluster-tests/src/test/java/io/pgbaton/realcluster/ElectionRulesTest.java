@@ -33,6 +33,8 @@ class ElectionRulesTest {
 
     private static final String ROWS = "SELECT count(*) FROM paid";
     private static final String INSERT = "INSERT INTO paid SELECT generate_series(1, 1000)";
+    private static final String STOP_CLIENT =
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = 'N2'";
 
     @RegisterExtension
     static final Sandbox sandbox = Sandbox.with("--clusters=1", "--standbys=2");
@@ -145,10 +147,7 @@ class ElectionRulesTest {
     @Test
     void foreignClientWithNameOfMemberConfirmsNoCommit() throws Exception {
         synchronousMode("on", "n2", "n3");
-        shell(
-                2,
-                "mkdir wal; PGAPPNAME=N2 setsid " + client("pg_receivewal")
-                        + " -D wal --synchronous --no-loop >/dev/null 2>&1 &");
+        startClientNamedAfterN2();
         try {
             eventually(() -> {
                 Sandbox.Result whatIf = sandbox.pgbaton("cluster", "what-if", "orders");
@@ -160,10 +159,32 @@ class ElectionRulesTest {
                             sandbox.get(sandbox.monitorUrl("/api/v1/findings")).toString())
                     .contains("n2 shares its name"));
         } finally {
-            execute("SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = 'N2'");
+            execute(STOP_CLIENT);
         }
         eventually(() -> sandbox.succeeds("cluster what-if orders"));
         awaitSynchronous("n2", "n3");
+    }
+
+    @Test
+    void findsForeignClientWhileMemberIsDown() throws Exception {
+        sandbox.succeeds("node tag --cluster orders --node-id 3 nosync=true");
+        synchronousMode("strict", "n2");
+        host(2).kill(FaultTarget.HOST);
+
+        startClientNamedAfterN2();
+        try {
+            execute(INSERT);
+            eventually(() -> assertThat(sandbox.pgbaton("cluster", "what-if", "orders").output())
+                    .contains("n2 shares its name"));
+        } finally {
+            execute(STOP_CLIENT);
+        }
+
+        assertThat(sandbox.pgbaton("cluster", "what-if", "orders").output()).contains("n2 shares its name");
+        host(2).start();
+        awaitRows(2);
+        awaitFailoverPossible();
+        sandbox.succeeds("node tag --cluster orders --node-id 3 --remove nosync");
     }
 
     @Test
@@ -186,6 +207,13 @@ class ElectionRulesTest {
             host(node).start();
             eventually(() -> sandbox.succeeds("standby register --cluster orders --node-id " + node));
         }
+    }
+
+    private static void startClientNamedAfterN2() {
+        shell(
+                2,
+                "rm -rf wal; mkdir wal; PGAPPNAME=N2 setsid " + client("pg_receivewal")
+                        + " -D wal --synchronous --no-loop >/dev/null 2>&1 &");
     }
 
     private static void synchronousMode(String mode, String... standbys) throws Exception {
