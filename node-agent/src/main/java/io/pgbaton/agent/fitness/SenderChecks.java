@@ -67,7 +67,9 @@ final class SenderChecks {
             List<String> shared = session.query(connection -> SettingQuery.column(connection, SHARED_NAMES));
             for (ClusterView.Member member : view.servers()) {
                 if (isImpersonated(view, member, unexplained)
-                        || shared.stream().anyMatch(name -> NodeName.same(name, member.profile().name()))) {
+                        || shared.stream()
+                                .anyMatch(name ->
+                                        NodeName.same(name, member.profile().name()))) {
                     found.add(member.node());
                 }
             }
@@ -92,7 +94,10 @@ final class SenderChecks {
             return !sendersNamedAfter(member).isEmpty();
         }
         if (member.electable()
-                || view.policy().commitsWaitFor().filter(set -> set.has(member.node())).isEmpty()
+                || view.policy()
+                        .commitsWaitFor()
+                        .filter(set -> set.has(member.node()))
+                        .isEmpty()
                 || mayBeConnected(member)) {
             return false;
         }
@@ -104,12 +109,14 @@ final class SenderChecks {
 
     /// A standby is not electable while its agent is down, although its server may be streaming.
     private boolean mayBeConnected(ClusterView.Member member) {
-        Optional<Conninfo> address = MemberAddress.of(member).map(server.config().node()::at);
+        Optional<Conninfo> address =
+                MemberAddress.of(member).map(server.config().node()::at);
         if (address.isEmpty()) {
             return true;
         }
         try (Connection connection = Sessions.of(server.config()).open(address.get(), TIMEOUT)) {
-            return !SettingQuery.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver").isEmpty();
+            return !SettingQuery.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver")
+                    .isEmpty();
         } catch (SQLException e) {
             return SessionFailure.of(e) == SessionFailure.ANSWERED && !impersonated.contains(member.node());
         }

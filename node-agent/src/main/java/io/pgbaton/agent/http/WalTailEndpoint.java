@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /// Serves `/wal?from=0/5000060`: the tail of this node's WAL, read from disk (rule F5a).
 ///
-/// A node serves its WAL only while it cannot write more of its own, and only for its latest timeline. WAL contains
+/// A node serves its WAL only while it accepts no writes, and only for its latest timeline. WAL contains
 /// table data, so the caller must authenticate as a member of the cluster.
 final class WalTailEndpoint {
 

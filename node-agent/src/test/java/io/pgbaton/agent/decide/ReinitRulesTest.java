@@ -33,13 +33,16 @@ class ReinitRulesTest {
     void objectsOncePrimaryOfRequestIsInDoubt() {
         assertThat(ReinitRules.objection(REQUESTED.log(), COMMAND, () -> false)).isEmpty();
         assertThat(List.of(REQUESTED.freezing(5, 1, 6), REQUESTED.steady(6, 2), REQUESTED.steady(6, 3)))
-                .allMatch(later -> ReinitRules.objection(later.log(), COMMAND, () -> false).isPresent());
+                .allMatch(later ->
+                        ReinitRules.objection(later.log(), COMMAND, () -> false).isPresent());
     }
 
     @Test
     void continuesWhileElectionKeepsTheSource() {
         assertThat(List.of(REQUESTED.freezing(5, 1, 6), REQUESTED.steady(6, 1)))
-                .allMatch(later -> ReinitRules.objection(later.log(), COMMAND, () -> true).isEmpty());
-        assertThat(ReinitRules.objection(REQUESTED.steady(6, 3).log(), COMMAND, () -> true)).isPresent();
+                .allMatch(later ->
+                        ReinitRules.objection(later.log(), COMMAND, () -> true).isEmpty());
+        assertThat(ReinitRules.objection(REQUESTED.steady(6, 3).log(), COMMAND, () -> true))
+                .isPresent();
     }
 }

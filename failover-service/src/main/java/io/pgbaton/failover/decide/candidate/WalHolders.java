@@ -21,7 +21,7 @@ public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAns
     }
 
     /// The response from which every candidate with less WAL must copy. A standby with an agent of an earlier release
-    /// cannot supply WAL, so it is passed over unless commits have waited for it.
+    /// cannot supply WAL, so it is skipped unless commits have waited for it.
     public Optional<Candidate> source() {
         return answers.all().stream()
                 .filter(response -> response.resumes()
