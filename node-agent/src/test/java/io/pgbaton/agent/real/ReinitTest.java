@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.CloneOptions;
 import java.io.IOException;
@@ -81,6 +83,25 @@ class ReinitTest {
 
         awaitEvents(cluster, EventKind.STANDBY_CLONE, "a failover.*data is unchanged", 1);
         assertThat(node.server.query("SELECT n FROM kept")).isEqualTo("1");
+    }
+
+    @Test
+    void continuesThroughElectionThatKeepsThePrimary(TestCluster cluster) {
+        cluster.primary(1);
+        TestNode node = cluster.standby(2);
+        node.configure("pg_basebackup_options = '--max-rate=3M'");
+        node.killAgent();
+        node.startAgent();
+        cluster.change(1, 1, new Phase.Steady());
+        cluster.await(2, beat -> beat.standing().view() == cluster.version());
+        requestReinit(cluster, node);
+        cluster.await(2, beat -> beat.server().copying() != null);
+
+        cluster.change(1, 1, new Phase.Freezing(new Term(2), Reason.PRIMARY_SILENT, false, null));
+        cluster.await(2, beat -> beat.server().state() == ServerState.RUNNING);
+        cluster.change(1, 1, new Phase.Steady());
+
+        awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 1);
     }
 
     private static void requestReinit(TestCluster cluster, TestNode node) {

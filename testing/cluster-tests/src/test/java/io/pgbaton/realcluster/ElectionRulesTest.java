@@ -57,20 +57,24 @@ class ElectionRulesTest {
 
     @Test
     void copiesLastCommitsFromStandbyWithPriorityZero() throws Exception {
-        synchronousMode("off");
-        configure(3, "priority = 0");
-        eventually(() -> assertThat(
-                        sandbox.view().member(new NodeId(3)).orElseThrow().electable())
-                .isFalse());
-        awaitFailoverPossible();
+        commitOnlyToStandbyWithPriorityZero();
 
-        suspendSender("n2");
-        execute(INSERT);
-        awaitRows(3);
         host(1).kill(FaultTarget.HOST);
 
         awaitPrimary(2);
         awaitRows(2, 3);
+    }
+
+    @Test
+    void copiesFromCrashedPrimaryAndFromStandbyInOnePromotion() throws Exception {
+        commitOnlyToStandbyWithPriorityZero();
+        suspendSender("n3");
+        execute("UPDATE paid SET i = 0");
+
+        host(1).kill(FaultTarget.POSTGRES);
+
+        awaitPrimary(2);
+        assertThat(sandbox.query(node(2), ROWS + " WHERE i = 0")).containsExactly("1000");
     }
 
     @Test
@@ -174,7 +178,8 @@ class ElectionRulesTest {
         startClientNamedAfterN2();
         try {
             execute(INSERT);
-            eventually(() -> assertThat(sandbox.pgbaton("cluster", "what-if", "orders").output())
+            eventually(() -> assertThat(
+                            sandbox.pgbaton("cluster", "what-if", "orders").output())
                     .contains("n2 shares its name"));
         } finally {
             execute(STOP_CLIENT);
@@ -207,6 +212,19 @@ class ElectionRulesTest {
             host(node).start();
             eventually(() -> sandbox.succeeds("standby register --cluster orders --node-id " + node));
         }
+    }
+
+    private void commitOnlyToStandbyWithPriorityZero() throws Exception {
+        synchronousMode("off");
+        configure(3, "priority = 0");
+        eventually(() -> assertThat(
+                        sandbox.view().member(new NodeId(3)).orElseThrow().electable())
+                .isFalse());
+        awaitFailoverPossible();
+
+        suspendSender("n2");
+        execute(INSERT);
+        awaitRows(3);
     }
 
     private static void startClientNamedAfterN2() {
