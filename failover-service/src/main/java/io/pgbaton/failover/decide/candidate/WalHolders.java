@@ -59,7 +59,10 @@ public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAns
                         isIntact(response) && (response.resumes() || !situation.isImpersonated(response.node())))
                 .map(Candidate::node)
                 .collect(Collectors.toSet());
-        return freezing.cause() == Reason.LOSS_ACCEPTED || (intact.contains(situation.primary()) && hasInheritedAll())
+        boolean complete = (intact.contains(situation.primary()) && hasInheritedAll())
+                // a failed candidate that never wrote has added nothing to the commits of the last writer
+                || (answers.isStandby(situation.primary()) && hasLastWrites());
+        return freezing.cause() == Reason.LOSS_ACCEPTED || complete
                 ? new CommitProof(List.of(), intact)
                 : situation.commitProof(intact);
     }
