@@ -39,8 +39,22 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
         offered.filter(copy -> copy.phase() instanceof Phase.Steady
                         || draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT))
                 .ifPresent(this::adopt);
-        return offered.isPresent()
-                || (isOfferExpected() && !draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT));
+        if (offered.isPresent() || !isOfferExpected()) {
+            return offered.isPresent();
+        }
+        draft.proveSilence(situation.lease());
+        return !draft.hasWaited(Milestone.Kind.OFFER_RECEIVED, OFFER_TIMEOUT) || isPrimaryInDoubt();
+    }
+
+    /// A lease can outlast the timeout. The primary's last heartbeat may then be from before an emergency promotion,
+    /// and reaffirming that primary would fence its successor.
+    private boolean isPrimaryInDoubt() {
+        return !situation.lease().hasEnded()
+                && situation
+                        .of(situation.primary())
+                        .lastHeartbeat()
+                        .filter(last -> situation.moment().since(last.at()).compareTo(OFFER_TIMEOUT.dividedBy(2)) < 0)
+                        .isEmpty();
     }
 
     private boolean isOfferExpected() {
