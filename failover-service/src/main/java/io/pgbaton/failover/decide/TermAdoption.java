@@ -102,8 +102,7 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
                         : policy);
         List<ClusterView.Member> members = view.members().stream()
                 .map(member -> forcedBy.isPresent()
-                        ? new ClusterView.Member(
-                                member.node(), member.profile(), member.node().equals(primary), null)
+                        ? new ClusterView.Member(member.node(), member.profile(), staysElectable(member, offered), null)
                         : member)
                 .toList();
         draft.change(
@@ -114,6 +113,14 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
         draft.emit(EventDraft.of(EventKind.TERM_ADOPTED, details).about(primary).because(reason));
         SwitchoverEvents.fail(draft, openRequest(), reason);
         ElectionCommands.sendPromote(situation, draft, offered.term(), new ElectionCommands.Target(primary, null));
+    }
+
+    /// An emergency promotion that has not completed may have failed, and a standby must then take its place (rule E3).
+    private boolean staysElectable(ClusterView.Member member, ClusterView offered) {
+        return offered.isPrimary(member.node())
+                || (offered.phase() instanceof Phase.Promoting
+                        && member.electable()
+                        && !situation.view().isPrimary(member.node()));
     }
 
     private Phase.@Nullable Switchover openRequest() {
