@@ -105,7 +105,7 @@ public record ClusterEvidence(
     public Stream<PrimaryPosition> replayed(NodeId node) {
         return Stream.concat(
                 Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::replayed).stream(),
-                of(node).lastHeartbeat().map(LastHeartbeat::replayed).stream());
+                of(node).lastHeartbeat().map(LastHeartbeat::replayed).map(LastHeartbeat.Replayed::position).stream());
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).

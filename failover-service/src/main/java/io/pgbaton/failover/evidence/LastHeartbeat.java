@@ -1,6 +1,7 @@
 package io.pgbaton.failover.evidence;
 
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import java.time.Duration;
@@ -20,7 +21,26 @@ public record LastHeartbeat(
         Heartbeat.@Nullable Wal wal,
         WriteHistory writes,
         @Nullable MonotonicTime earlierSentBy,
-        @Nullable PrimaryPosition replayed) {
+        @Nullable Replayed replayed) {
+
+    /// A position in the WAL of one database system.
+    public record Replayed(@Nullable SystemId system, PrimaryPosition position) {
+        static Optional<Replayed> in(Heartbeat heartbeat) {
+            return PrimaryPosition.replayedIn(heartbeat)
+                    .map(position -> new Replayed(heartbeat.server().systemId(), position));
+        }
+
+        /// A restarted server replays from an earlier position, possibly in a newer term. Only a change of the timeline
+        /// or the system moves the position back.
+        boolean supersedes(Replayed known) {
+            PrimaryPosition before = known.position;
+            return !Objects.equals(system, known.system)
+                    || (position.term().isAtLeast(before.term())
+                            && position.isBeyond(before.timeline(), before.written()))
+                    || (position.term().isAbove(before.term())
+                            && !position.timeline().equals(before.timeline()));
+        }
+    }
 
     /// Far above any `hang_timeout`. Larger values are clamped to prevent an overflow.
     private static final long MAX_WAIT_MILLIS = 3_600_000;
@@ -34,7 +54,7 @@ public record LastHeartbeat(
                 heartbeat.server().wal(),
                 WriteHistory.first(now),
                 null,
-                PrimaryPosition.replayedIn(heartbeat).orElse(null));
+                Replayed.in(heartbeat).orElse(null));
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
@@ -63,16 +83,10 @@ public record LastHeartbeat(
                 replayedWith(next));
     }
 
-    /// A restarted server replays from an earlier position, possibly in a newer term. Only a rewind to an earlier
-    /// timeline moves the result back.
-    private @Nullable PrimaryPosition replayedWith(Heartbeat next) {
-        PrimaryPosition known = replayed;
-        return PrimaryPosition.replayedIn(next)
-                .filter(position -> known == null
-                        || (position.term().isAtLeast(known.term())
-                                && position.isBeyond(known.timeline(), known.written()))
-                        || (position.term().isAbove(known.term())
-                                && !position.timeline().equals(known.timeline())))
+    private @Nullable Replayed replayedWith(Heartbeat next) {
+        Replayed known = replayed;
+        return Replayed.in(next)
+                .filter(reported -> known == null || reported.supersedes(known))
                 .orElse(known);
     }
 
