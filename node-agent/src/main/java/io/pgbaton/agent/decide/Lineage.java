@@ -97,9 +97,7 @@ public record Lineage(
     public Comparison compare(
             List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs, boolean trusting) {
         // Servers that share a timeline also share its ancestors, whether or not the view records them.
-        boolean shared = theirs.has(ours.current())
-                && known.contains(openingOf(ours.current()))
-                && ours.ends().entrySet().stream().allMatch(theirs.ends().entrySet()::contains);
+        boolean shared = isPrefix(ours, theirs) && known.contains(openingOf(ours.current()));
         Optional<ClusterView.Opened> conflict = shared ? Optional.empty() : conflict(known, theirs::has);
         if (conflict.isPresent()) {
             return mayBeInherited(conflict.get().timeline(), known, ours, theirs)
@@ -118,11 +116,19 @@ public record Lineage(
         return differs ? undetermined.resolve(false) : undetermined;
     }
 
+    private static boolean isPrefix(TimelineHistory ours, TimelineHistory theirs) {
+        return theirs.has(ours.current())
+                && theirs.ends().entrySet().containsAll(ours.ends().entrySet());
+    }
+
     /// The view does not record the timeline of a promotion that crashed, but the next primary may have streamed it.
-    private static boolean mayBeInherited(
+    /// This server may already have followed that primary to a later timeline.
+    private boolean mayBeInherited(
             Timeline local, List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs) {
         Lsn theirEnd = theirs.ends().get(local);
-        return local.equals(ours.current())
+        boolean followed = isPrefix(ours, theirs)
+                && opened.stream().noneMatch(entry -> entry.timeline().equals(ours.current()));
+        return (local.equals(ours.current()) || followed)
                 && known.stream().noneMatch(entry -> entry.timeline().equals(local))
                 && ours.beginOf(local).equals(theirs.beginOf(local))
                 && ours.beginOf(local)

@@ -113,6 +113,14 @@ class LineageTest {
     }
 
     @Test
+    void r4ComparesWalAfterFollowingFromUnrecordedTimeline() {
+        TimelineHistory both = TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno\n2\t0/6000000\tno\n");
+
+        assertThat(promoted(2, 5).compare(List.of(opened(3, 6)), both, both, true))
+                .isEqualTo(new Lineage.Comparison.Undetermined(opened(2, 5), true));
+    }
+
+    @Test
     void noConflictIfOtherServerLacksTimeline() {
         TimelineHistory without =
                 TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno recovery target specified\n");
