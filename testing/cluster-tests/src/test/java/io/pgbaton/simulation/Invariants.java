@@ -135,12 +135,6 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         manualPromotions.put(node, incarnation);
     }
 
-    /// Records that an administrator has accepted the loss of commits and of synchronous standbys (rule T2).
-    public void promotedInEmergency() {
-        strict = false;
-        losses.acceptNextLoss();
-    }
-
     /// Records that an administrator has changed the synchronous mode.
     public void synchronousModeChanged(SynchronousRules.Mode mode) {
         strict &= mode == SynchronousRules.Mode.STRICT;
@@ -210,6 +204,14 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         }
         if (detail instanceof PromotionStep.Abandon abandon && view.get().isPrimary(node)) {
             waste.abandoning(hostOf(node).server(), abandon);
+        }
+        // rule T2: the administrator has accepted the loss of commits and of synchronous standbys
+        if (detail instanceof ClusterView accepted
+                && accepted.isPrimary(node)
+                && accepted.phase() instanceof Phase.Promoting promoting
+                && promoting.cause() == Reason.EMERGENCY_PROMOTION) {
+            strict = false;
+            losses.acceptNextLoss();
         }
         stepHook.accept(node, detail);
     }

@@ -111,7 +111,6 @@ final class AvailabilityDrills {
         SimulatedHost chosen = standbys.stream()
                 .max(Comparator.comparingLong(host -> host.server().files().wal.end()))
                 .orElseThrow();
-        cluster.invariants().promotedInEmergency();
         chosen.agent().terms().force(Set.of(primary.node()));
         await(chosen.server()::isWritable, 10);
         if (cluster.chance().percent(50)) {

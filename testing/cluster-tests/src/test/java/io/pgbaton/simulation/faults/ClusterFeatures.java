@@ -1,6 +1,7 @@
 package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
@@ -20,17 +21,21 @@ public final class ClusterFeatures {
     private final SimulatedCluster cluster;
     private final Faults faults;
     private final SeededRandom chance;
-    private SynchronousRules.Mode mode;
 
     public ClusterFeatures(SimulatedCluster cluster, Faults faults) {
         this.cluster = cluster;
         this.faults = faults;
         this.chance = cluster.chance();
-        this.mode = cluster.settings().options().synchronous().defaultRule().mode();
     }
 
+    /// The mode in effect, which differs from the requested one if the policy was refused.
     SynchronousRules.Mode mode() {
-        return mode;
+        return cluster.view()
+                .policy()
+                .overrides()
+                .get(PolicySetting.SYNCHRONOUS_MODE)
+                .map(name -> SynchronousRules.Mode.valueOf(name.toUpperCase(Locale.ROOT)))
+                .orElse(cluster.settings().options().synchronous().defaultRule().mode());
     }
 
     public void shuffle() {
@@ -42,15 +47,15 @@ public final class ClusterFeatures {
             }
         }
         if (chance.percent(70) && cluster.hosts().stream().noneMatch(host -> host.disk().earlierRelease)) {
-            mode = chance.of(List.of(SynchronousRules.Mode.values()));
+            SynchronousRules.Mode mode = chance.of(List.of(SynchronousRules.Mode.values()));
             cluster.invariants().synchronousModeChanged(mode);
             faults.setPolicy(Map.of(
                     "synchronous_mode", mode.name().toLowerCase(Locale.ROOT),
                     "synchronous_zone_aware", chance.percent(20) ? "on" : "off",
                     "synchronous_selection", chance.percent(20) ? "priority" : "quorum"));
         }
-        cluster.trace("features changed, synchronous mode " + mode);
         cluster.run(SETTLE);
+        cluster.trace("features changed, synchronous mode " + mode());
         if (chance.percent(10)) {
             cluster.submit(new Request.DetachCluster());
             cluster.run(Duration.ofSeconds(5));
@@ -66,7 +71,7 @@ public final class ClusterFeatures {
         cluster.run(SETTLE);
         ClusterView view = cluster.view();
         // strict mode keeps a standby in its set while no other can replace it
-        if (mode != SynchronousRules.Mode.STRICT
+        if (mode() != SynchronousRules.Mode.STRICT
                 && view.policy().standingOrders().unregistered().contains(standby.node())
                 && view.member(standby.node()).isPresent()) {
             throw new Violation(

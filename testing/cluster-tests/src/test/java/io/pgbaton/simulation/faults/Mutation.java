@@ -198,6 +198,14 @@ public enum Mutation {
     REPLAY_IGNORED,
     /// E2: an agent does not report that its data directory was replaced.
     REPLACEMENT_NOT_REPORTED,
+    /// E2: the leader of a standby cluster connects to its source under its node name.
+    OUTSIDER_USES_NODE_NAME,
+    /// E2: the primary's agent does not report a replication client with the name of a member.
+    FOREIGN_SENDER_IGNORED,
+    /// E1, T2: an emergency promotion does not compare the WAL of the reachable servers.
+    EMERGENCY_IGNORES_WAL,
+    /// T3: the service does not wait for an offer when a heartbeat shows a later term.
+    OFFER_NOT_AWAITED,
     /// E3: the response of a failed candidate does not count.
     FAILED_CANDIDATE_IGNORED,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with

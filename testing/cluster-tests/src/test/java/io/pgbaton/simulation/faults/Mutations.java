@@ -282,6 +282,11 @@ public final class Mutations {
                 && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, refusedBeyondLagLimit(report));
         }
+        if (has(Mutation.OFFER_NOT_AWAITED)
+                && inbound instanceof Inbound.ReportIn(int partition, Heartbeat heartbeat)
+                && heartbeat.standing().term().isAbove(view.term())) {
+            return new Inbound.ReportIn(partition, inTermOf(view, heartbeat));
+        }
         if (has(Mutation.REPLAY_IGNORED) && inbound instanceof Inbound.ReportIn(int partition, Report report)) {
             return new Inbound.ReportIn(partition, withoutReplay(report));
         }
@@ -445,6 +450,12 @@ public final class Mutations {
         Heartbeat.Server server = heartbeat.server();
         return withServer(
                 heartbeat, new Heartbeat.Server(ServerState.STARTING, null, server.systemId(), server.wal(), null));
+    }
+
+    private static Heartbeat inTermOf(ClusterView view, Heartbeat heartbeat) {
+        Heartbeat.Standing real = heartbeat.standing();
+        Heartbeat.Standing standing = new Heartbeat.Standing(view.term(), real.promised(), real.fenced(), real.view());
+        return new Heartbeat(heartbeat.cluster(), heartbeat.node(), heartbeat.beat(), standing, heartbeat.server());
     }
 
     private static Heartbeat withServer(Heartbeat heartbeat, Heartbeat.Server server) {

@@ -71,6 +71,7 @@ public final class Operator {
     /// Waits for the running procedure, and then has the nodes of an earlier database system cloned.
     public void finish() {
         cluster.runUntil(_ -> !busy, PROCEDURE_TIMEOUT);
+        cluster.hosts().forEach(SimulatedHost::release);
         discardOtherSystems();
     }
 
@@ -129,13 +130,23 @@ public final class Operator {
     }
 
     private void resume() {
-        cluster.hosts().forEach(SimulatedHost::release);
+        cluster.hosts().stream().filter(host -> !couldResumeUnaware(host)).forEach(SimulatedHost::release);
         if (cluster.view().policy().paused().isPresent()) {
             submit(new Request.Resume(), this::resume, this::resume);
         } else {
             discardOtherSystems();
             busy = false;
         }
+    }
+
+    /// Whether `host` is a former primary whose stored view has no server that knows of the registration. It cannot
+    /// distinguish its boot from one during a Kafka outage, so the operator starts it only when Kafka is reachable
+    /// (rule C2).
+    private boolean couldResumeUnaware(SimulatedHost host) {
+        ClusterView stored = host.disk().view;
+        return stored != null
+                && stored.isPrimary(host.node())
+                && cluster.view().primary().flatMap(stored::member).isEmpty();
     }
 
     private void discardOtherSystems() {

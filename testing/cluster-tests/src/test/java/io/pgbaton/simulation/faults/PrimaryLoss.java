@@ -3,6 +3,7 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.simulation.SimulatedCluster;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -33,9 +35,11 @@ public final class PrimaryLoss {
     private final SimulatedHost primary;
     private final List<SimulatedHost> standbys;
     private boolean standbyRestored;
+    private Optional<NodeId> impersonated = Optional.empty();
 
     private enum Kind {
         HOST_NEVER_RETURNS,
+        LOST_WITH_KAFKA,
         SERVER_CRASHES,
         MACHINE_REVERTED
     }
@@ -53,9 +57,12 @@ public final class PrimaryLoss {
         if (chance.percent(15)) {
             features.retire(chance.of(standbys));
         }
+        if (chance.percent(40)) {
+            cluster.view().member(chance.of(standbys).node()).ifPresent(this::addOutsideFollower);
+        }
         standbys.forEach(host -> host.disk().prePromoteSucceeds = chance.percent(70));
         Kind kind = chance.of(List.of(Kind.values()));
-        boolean paused = kind != Kind.HOST_NEVER_RETURNS && chance.percent(40);
+        boolean paused = (kind == Kind.SERVER_CRASHES || kind == Kind.MACHINE_REVERTED) && chance.percent(40);
         if (paused) {
             cluster.submit(new Request.Pause("maintenance", null));
         }
@@ -65,6 +72,16 @@ public final class PrimaryLoss {
             lose(kind, paused, snapshot);
         }
         repair();
+    }
+
+    private void addOutsideFollower(ClusterView.Member namesake) {
+        OutsideFollower follower = new OutsideFollower(cluster, namesake);
+        if (chance.percent(50) || primary.disk().earlierRelease) {
+            follower.connectAsStandbyCluster();
+        } else {
+            impersonated = Optional.of(namesake.node());
+            follower.connectAsForeignClient();
+        }
     }
 
     /// Leaves the standbys at different positions, and may put one of them back to older data.
@@ -120,6 +137,7 @@ public final class PrimaryLoss {
         boolean possible = kind == Kind.SERVER_CRASHES || isStandbySafe(written, onStandbys);
         switch (kind) {
             case HOST_NEVER_RETURNS -> primary.keepOff();
+            case LOST_WITH_KAFKA -> promoteInEmergency();
             case SERVER_CRASHES -> primary.server().kill();
             case MACHINE_REVERTED -> snapshot.accept(onStandbys);
         }
@@ -136,13 +154,35 @@ public final class PrimaryLoss {
         writer().ifPresent(next -> check(next, kind == Kind.SERVER_CRASHES ? written : onStandbys, behind));
     }
 
+    /// Tries `emergency-promote` on each standby, without `--force` (rule T2). Kafka returns afterward.
+    private void promoteInEmergency() {
+        cluster.kafka().up(false);
+        primary.keepOff();
+        cluster.network().heal();
+        runFor(5_000, 20_000);
+        for (SimulatedHost host : members().toList()) {
+            if (writer().isEmpty() && host.server().isUp() && !host.disk().earlierRelease) {
+                cluster.trace("operator requests an emergency promotion of " + host.address());
+                host.agent().terms().force(Set.of(primary.node()));
+                runFor(3_000, 6_000);
+            }
+        }
+        Optional<SimulatedHost> promoted = writer();
+        cluster.kafka().up(true);
+        if (promoted.isPresent()
+                && (cluster.reaches(_ -> !writer().equals(promoted), Duration.ofSeconds(20))
+                        || !cluster.view().isPrimary(promoted.get().node()))) {
+            throw new Violation("T3: the emergency promotion was not adopted: " + cluster.condition());
+        }
+    }
+
     private void check(SimulatedHost next, Wal reachable, boolean primaryBehind) {
         if (!next.server().files().wal.contains(reachable)) {
             throw new Violation(
                     "E1: n" + next.node() + " was promoted past reachable WAL that ends at " + reachable.end());
         }
         if (next == primary && primaryBehind) {
-            throw new Violation("E1: the reverted primary resumed by itself");
+            throw new Violation("E1: the reverted primary resumed automatically");
         }
     }
 
@@ -155,7 +195,9 @@ public final class PrimaryLoss {
                         && !host.server().files().isRebuildIncomplete);
         Optional<ClusterPolicy.Synchronous> set =
                 view.policy().commitsWaitFor().filter(active -> active.required() > 0);
-        boolean proven = set.map(active -> !standbyRestored && !active.has(primary.node()))
+        boolean proven = set.map(active -> !standbyRestored
+                        && !active.has(primary.node())
+                        && impersonated.filter(active::has).isEmpty())
                 .orElse(features.mode() == SynchronousRules.Mode.OFF
                         && written.end() - onStandbys.end() <= SimulationSettings.MAXIMUM_LAG);
         return promotable
@@ -169,6 +211,7 @@ public final class PrimaryLoss {
     private void repair() {
         cluster.network().heal();
         cluster.hosts().forEach(host -> host.disk().prePromoteSucceeds = null);
+        primary.disk().defects = List.of();
         primary.release();
         if (cluster.view().policy().paused().isPresent()) {
             cluster.submit(new Request.Resume());

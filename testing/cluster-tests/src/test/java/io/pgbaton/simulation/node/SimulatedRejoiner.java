@@ -132,18 +132,19 @@ final class SimulatedRejoiner {
             int incarnation = source.program().incarnation();
             rebuilding = true;
             server.kill();
-            executor.work().run(WorkProgress.Activity.CLONE, DATABASE_BYTES, () -> mayReplace(command, source), complete -> {
-                rebuilding = false;
-                if (complete
-                        && source.program().incarnation() == incarnation
-                        && !server.hasProcesses()
-                        && !env.host().disk().full) {
-                    lineage.forget();
-                    source.files().flush();
-                    install(source.files());
-                }
-                executor.done();
-            });
+            executor.work()
+                    .run(WorkProgress.Activity.CLONE, DATABASE_BYTES, () -> mayReplace(command, source), complete -> {
+                        rebuilding = false;
+                        if (complete
+                                && source.program().incarnation() == incarnation
+                                && !server.hasProcesses()
+                                && !env.host().disk().full) {
+                            lineage.forget();
+                            source.files().flush();
+                            install(source.files());
+                        }
+                        executor.done();
+                    });
         });
     }
 
@@ -213,6 +214,11 @@ final class SimulatedRejoiner {
         long since = recently ? (program.clock().nanos() - clonedAt) / MILLION : Long.MAX_VALUE;
         Repair repair =
                 RepairPolicy.next(finding, env.host().disk().tried, new RepairPolicy.Options(true, "data", since));
+        if ((repair instanceof Repair.Rewind || repair instanceof Repair.Reclone)
+                && target.source().inRecovery()) {
+            executor.failed();
+            return;
+        }
         env.world().observer().repairing(server, target.source(), repair);
         switch (repair) {
             case Repair.Follow _ -> attach(target.upstream(), target.interruptions());

@@ -6,7 +6,9 @@ import io.pgbaton.agent.decide.ProvisionalViews;
 import io.pgbaton.agent.decide.TermConsent;
 import io.pgbaton.agent.lease.Grants;
 import io.pgbaton.agent.lease.LeaseClock;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.AgentReport;
@@ -155,7 +157,7 @@ public final class SimulatedTerms {
                     address,
                     () -> Optional.ofNullable(env.world().peers().agent(node))
                             .ifPresent(peer -> peer.program().then(() -> {
-                                if (binding || !TermConsent.preventsResumption(peer.lastHeartbeat(), own)) {
+                                if (binding || !mayHaveMoreWal(view, peer.lastHeartbeat(), own)) {
                                     peer.terms()
                                             .respond(
                                                     view,
@@ -165,6 +167,14 @@ public final class SimulatedTerms {
                                 }
                             })));
         }
+    }
+
+    private boolean mayHaveMoreWal(ClusterView view, Heartbeat other, Heartbeat own) {
+        if (view.phase() instanceof Phase.Promoting promoting && promoting.cause() == Reason.EMERGENCY_PROMOTION) {
+            return !has(Mutation.EMERGENCY_IGNORES_WAL)
+                    && (other.server().wal() == null || TermConsent.hasReceivedMore(other, own));
+        }
+        return TermConsent.preventsResumption(other, own);
     }
 
     private void respond(ClusterView view, boolean binding, Runnable consented) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Simulates one server's `synchronous_standby_names`. Confirmations and waiting commits are held in memory and are
 /// lost when the server stops.
@@ -21,6 +22,7 @@ public final class WaitingCommits {
     private final SeededRandom chance;
     private final SimulatedPostgres.Listener listener;
     private final Map<NodeId, Wal> confirmed = new HashMap<>();
+    private final Map<NodeId, Wal> confirmedByOutsider = new HashMap<>();
     private final Deque<Wal> waiting = new ArrayDeque<>();
     private ClusterPolicy.Synchronous active = NONE;
 
@@ -36,6 +38,7 @@ public final class WaitingCommits {
     /// Runs when the server starts.
     void begin() {
         confirmed.clear();
+        confirmedByOutsider.clear();
         waiting.clear();
         active = files.commitsWaitFor == null ? NONE : files.commitsWaitFor;
     }
@@ -66,12 +69,22 @@ public final class WaitingCommits {
         release();
     }
 
+    /// Records the flush position of another replication client that uses the name of `standby`.
+    public void confirmedInNameOf(NodeId standby, Wal log) {
+        confirmedByOutsider.put(standby, log);
+        release();
+    }
+
     /// Returns how many standbys of `set` are known to have all WAL up to `position`.
     public long countHaving(ClusterPolicy.Synchronous set, Wal position) {
         return set.standbys().stream()
-                .filter(standby ->
-                        confirmed.containsKey(standby) && confirmed.get(standby).contains(position))
-                .count();
+                .mapToInt(standby ->
+                        count(confirmed.get(standby), position) + count(confirmedByOutsider.get(standby), position))
+                .sum();
+    }
+
+    private static int count(@Nullable Wal flushed, Wal position) {
+        return flushed != null && flushed.contains(position) ? 1 : 0;
     }
 
     private void release() {

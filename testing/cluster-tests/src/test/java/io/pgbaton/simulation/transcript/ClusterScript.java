@@ -114,7 +114,6 @@ final class ClusterScript {
             case "lose" -> host.powerOff();
             case "shut-down" -> host.agent().announceStop();
             case "emergency-promote" -> {
-                cluster.invariants().promotedInEmergency();
                 host.agent().terms().force(Set.of(cluster.primary()));
             }
             case "boot" -> host.boot();
