@@ -63,7 +63,7 @@ final class ChaosBench implements Runnable {
     @Option(
             names = "--upgrade-from",
             paramLabel = "DIR",
-            description = "unpacked older distribution for the scenarios rolling-upgrade and upgrade-crashes")
+            description = "unpacked older distribution for the upgrade scenarios")
     private @Nullable Path upgradeFrom;
 
     @Option(names = "--list", description = "list the scenarios and exit")

@@ -6,6 +6,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.access.ReadinessProbe;
 import io.pgbaton.fleet.chaos.Expectation;
+import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.ClusterPlan;
@@ -38,6 +39,11 @@ final class RollingUpgrade {
             "a rolling upgrade from --upgrade-from, with a crash of the primary after each step",
             RollingUpgrade::upgradeWithCrashes);
 
+    static final Scenario SYNCHRONOUS = new Scenario(
+            "upgrade-synchronous",
+            "a rolling upgrade from --upgrade-from in synchronous mode, after which the primary is cut off",
+            RollingUpgrade::upgradeSynchronous);
+
     /// Long enough for a primary to stop if the previous step broke its lease.
     private static final Duration OBSERVATION = Duration.ofSeconds(4);
 
@@ -45,6 +51,10 @@ final class RollingUpgrade {
 
     private static void upgradeServices(Testbed testbed) {
         testbed.fleet().installCurrentVersion();
+        restartServices(testbed);
+    }
+
+    private static void restartServices(Testbed testbed) {
         for (ServiceInstance instance : testbed.fleet().plan().failovers()) {
             FleetComponent service = testbed.component(instance.name());
             service.stop();
@@ -53,6 +63,32 @@ final class RollingUpgrade {
                     instance.name() + " to become ready",
                     new ReadinessProbe(instance, testbed.fleet().login())::isReady);
         }
+    }
+
+    private static void upgradeSynchronous(Testbed testbed) {
+        for (ServiceInstance instance : testbed.fleet().plan().failovers()) {
+            new FileEditor(testbed.fleet())
+                    .append(
+                            testbed.fleet().folder().configuration(instance),
+                            "\npgbaton.failover.synchronous-mode=on\n");
+        }
+        restartServices(testbed);
+        testbed.replicated().forEach(cluster -> cluster.poll("synchronous standbys", () -> isSynchronous(cluster)));
+        upgradeServices(testbed);
+        for (Testbed cluster : testbed.clusters()) {
+            for (NodePlan node : cluster.cluster().members().reversed()) {
+                replaceAgent(cluster, node);
+                cluster.check(
+                        isSynchronous(cluster), "the upgrade of " + node.label() + " changed the synchronous set");
+            }
+        }
+        failOver(testbed, Expectation.Loss.NONE);
+    }
+
+    private static boolean isSynchronous(Testbed testbed) {
+        List<String> senders = new PgbenchDatabase(testbed.fleet())
+                .query(testbed.primary(), "SELECT pid FROM pg_stat_replication WHERE sync_state = 'quorum'");
+        return senders.size() == testbed.standbys().size();
     }
 
     /// Follows the documented order, with the primary last. No acknowledged row may be lost.
@@ -132,7 +168,7 @@ final class RollingUpgrade {
             replaceAgent(testbed, node);
             steps.add(node.name());
             if (steps.size() == upgradedBeforeFailover) {
-                failOver(testbed);
+                failOver(testbed, Expectation.Loss.UNRECEIVED);
                 steps.add("failover");
             }
         }
@@ -158,9 +194,9 @@ final class RollingUpgrade {
 
     /// The old primary keeps running behind the cut, so the probes detect two writers if the versions disagree
     /// about its lease.
-    private static void failOver(Testbed testbed) {
+    private static void failOver(Testbed testbed, Expectation.Loss loss) {
         awaitArmed(testbed);
-        testbed.expect(Expectation.failover(Expectation.Loss.UNRECEIVED, Duration.ZERO));
+        testbed.expect(Expectation.failover(loss, Duration.ZERO));
         testbed.partitions().isolate(testbed.netHost(testbed.primary()));
         testbed.awaitSuccessorOf(testbed.primary());
         testbed.hold(OBSERVATION);

@@ -69,7 +69,10 @@ public enum ScenarioCatalog {
                                 needing(FleetNeed.DISKS, DiskScenarios.all()),
                                 needing(FleetNeed.CLOCKS, ClockScenarios.all())));
             case UPGRADES ->
-                on(FleetLayout.OLDER_VERSION, List.of(List.of(RollingUpgrade.SCENARIO, RollingUpgrade.WITH_CRASHES)));
+                on(
+                        FleetLayout.OLDER_VERSION,
+                        List.of(List.of(
+                                RollingUpgrade.SCENARIO, RollingUpgrade.WITH_CRASHES, RollingUpgrade.SYNCHRONOUS)));
             case OUTAGES ->
                 on(
                         FleetLayout.ZONES,
