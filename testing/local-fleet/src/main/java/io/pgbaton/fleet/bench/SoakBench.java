@@ -34,7 +34,7 @@ final class SoakBench implements Runnable {
     @Option(names = "--faults", paramLabel = "N", description = "inject at least N faults (default: ${DEFAULT-VALUE})")
     private int faults = 50;
 
-    @Option(names = "--mode", paramLabel = "MODE", description = "strict or async (default: ${DEFAULT-VALUE})")
+    @Option(names = "--mode", paramLabel = "MODE", description = "strict, on or async (default: ${DEFAULT-VALUE})")
     private SoakMode mode = SoakMode.STRICT;
 
     @Option(

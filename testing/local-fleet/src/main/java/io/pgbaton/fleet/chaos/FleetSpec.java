@@ -16,24 +16,33 @@ import java.util.Optional;
 /// @param postgresLines lines to add to every `postgresql.conf`
 /// @param postgres the PostgreSQL version, if it is not the installed one
 /// @param olderVersion the unpacked distribution for [FleetLayout#OLDER_VERSION] and [FleetLayout#MIXED_AGENTS]
+/// @param diskMegabytes the size of each disk of [FleetNeed#DISKS]
 public record FleetSpec(
         boolean secured,
         List<String> agentLines,
         List<String> failoverLines,
         List<String> postgresLines,
         Optional<PostgresBinaries> postgres,
-        Optional<Path> olderVersion) {
+        Optional<Path> olderVersion,
+        long diskMegabytes) {
+    private static final long DEFAULT_DISK_MEGABYTES = 600;
 
     public static FleetSpec of(boolean secured, List<String> agentLines) {
-        return new FleetSpec(secured, agentLines, List.of(), List.of(), Optional.empty(), Optional.empty());
+        return new FleetSpec(
+                secured, agentLines, List.of(), List.of(), Optional.empty(), Optional.empty(), DEFAULT_DISK_MEGABYTES);
     }
 
     public FleetSpec withPostgres(PostgresBinaries binaries, String... lines) {
-        return new FleetSpec(secured, agentLines, failoverLines, List.of(lines), Optional.of(binaries), olderVersion);
+        return new FleetSpec(
+                secured, agentLines, failoverLines, List.of(lines), Optional.of(binaries), olderVersion, diskMegabytes);
     }
 
     public FleetSpec withFailoverLine(String line) {
-        return new FleetSpec(secured, agentLines, List.of(line), postgresLines, postgres, olderVersion);
+        return new FleetSpec(secured, agentLines, List.of(line), postgresLines, postgres, olderVersion, diskMegabytes);
+    }
+
+    public FleetSpec withDisks(long megabytes) {
+        return new FleetSpec(secured, agentLines, failoverLines, postgresLines, postgres, olderVersion, megabytes);
     }
 
     public FleetSpec upgradingFrom(Path directory) {
@@ -41,7 +50,8 @@ public record FleetSpec(
             throw new FleetException("Cannot upgrade from " + directory
                     + ": it has no bin/pgbaton-agent. Specify an unpacked distribution.");
         }
-        return new FleetSpec(secured, agentLines, failoverLines, postgresLines, postgres, Optional.of(directory));
+        return new FleetSpec(
+                secured, agentLines, failoverLines, postgresLines, postgres, Optional.of(directory), diskMegabytes);
     }
 
     /// The loopback fleet is always secured, because its scenarios test the security features.

@@ -100,7 +100,7 @@ public final class HostFleet implements AutoCloseable {
                                 folder.installedOn(
                                         plan.clusters().getFirst().nodes().get(1)));
                     }
-                    provide(needs, plan, folder);
+                    provide(needs, spec, plan, folder);
                 },
                 spec.failoverLines(),
                 spec.postgresLines());
@@ -154,10 +154,15 @@ public final class HostFleet implements AutoCloseable {
         return String.join("\n", lines) + "\n";
     }
 
-    private void provide(Set<FleetNeed> needs, FleetPlan plan, FleetDirectory folder) {
+    private void provide(Set<FleetNeed> needs, FleetSpec spec, FleetPlan plan, FleetDirectory folder) {
         if (needs.contains(FleetNeed.DISKS)) {
             for (NodePlan node : plan.nodes()) {
-                disks.put(node, Disk.at(folder.node(node), folder.root().resolve(hostOf(node.label()) + ".img")));
+                disks.put(
+                        node,
+                        Disk.at(
+                                folder.node(node),
+                                folder.root().resolve(hostOf(node.label()) + ".img"),
+                                spec.diskMegabytes()));
             }
         }
         if (needs.contains(FleetNeed.CLOCKS)) {

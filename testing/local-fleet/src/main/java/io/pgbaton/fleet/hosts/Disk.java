@@ -15,7 +15,6 @@ import java.util.Optional;
 public final class Disk implements AutoCloseable {
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(1);
-    private static final int SIZE_MB = 600;
 
     /// Less than a WAL segment (16 MB), but enough for an agent's small files.
     private static final int FREE_MB_WHEN_FULL = 6;
@@ -42,10 +41,10 @@ public final class Disk implements AutoCloseable {
     }
 
     /// Creates the file system in `image` and mounts it at `mountPoint`.
-    public static Disk at(Path mountPoint, Path image) {
+    public static Disk at(Path mountPoint, Path image, long megabytes) {
         TestDirectories.create(mountPoint);
         Disk disk = new Disk(image, mountPoint);
-        shell("truncate -s " + SIZE_MB + "M '" + image + "'; mkfs.ext4 -q -m 0 '" + image + "'");
+        shell("truncate -s " + megabytes + "M '" + image + "'; mkfs.ext4 -q -m 0 '" + image + "'");
         disk.mount();
         return disk;
     }
@@ -77,6 +76,29 @@ public final class Disk implements AutoCloseable {
         } catch (IOException e) {
             throw new FleetException("Cannot trigger a file system error at " + mountPoint + ": " + e.getMessage(), e);
         }
+    }
+
+    /// Discards everything that was not synced, and mounts the file system again. Its users must have been killed.
+    public void losePower() {
+        requireOwnDevice();
+        LinuxSyscalls.shutDownFileSystem(mountPoint);
+        // A killed process may need a moment to close its files.
+        shell("until umount '" + mountPoint + "'; do sleep 0.1; done");
+        mount();
+    }
+
+    /// Without this disk, the mount point belongs to one of the machine's own file systems, which a shutdown would
+    /// damage.
+    private void requireOwnDevice() {
+        try {
+            String backing = Files.readString(Path.of("/sys/block", device(), "loop/backing_file"));
+            if (Files.isSameFile(Path.of(backing.strip()), image)) {
+                return;
+            }
+        } catch (IOException | FleetException _) {
+            // Nothing is mounted there, or it is not a loop device.
+        }
+        throw new IllegalStateException(mountPoint + " is not the loop device of " + image);
     }
 
     /// Checks and remounts the file system. No file may be open.

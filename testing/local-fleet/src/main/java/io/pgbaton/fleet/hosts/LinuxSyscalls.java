@@ -17,6 +17,8 @@ final class LinuxSyscalls {
     private static final int READ_WRITE = 2;
     private static final int CLOSE_ON_EXEC = 0x80000;
     private static final int NETWORK = 0x40000000;
+    private static final long EXT4_IOC_SHUTDOWN = 0x8004587DL;
+    private static final int EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final StructLayout STATE = Linker.Option.captureStateLayout();
@@ -73,6 +75,25 @@ final class LinuxSyscalls {
             throw e;
         } catch (Throwable e) {
             throw new FleetException("Cannot set up " + device, e);
+        }
+    }
+
+    /// Shuts down the ext4 file system of `directory` without writing its cached data or its journal.
+    static void shutDownFileSystem(Path directory) {
+        int descriptor = open(directory, 0);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(STATE);
+            MemorySegment flags = arena.allocateFrom(ValueLayout.JAVA_INT, EXT4_GOING_FLAGS_NOLOGFLUSH);
+            check(
+                    (int) IOCTL.invokeExact(state, descriptor, EXT4_IOC_SHUTDOWN, flags),
+                    state,
+                    "shut down " + directory);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new FleetException("Cannot shut down " + directory, e);
+        } finally {
+            close(descriptor);
         }
     }
 

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Routine actions of a DBA on the testbed's cluster.
-record Administrator(Testbed testbed) {
+public record Administrator(Testbed testbed) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /// Runs the CLI with space-separated `arguments`, and returns its output.
-    String run(String arguments) {
+    public String run(String arguments) {
         return ExternalCommand.run(TIMEOUT, cli(arguments).toList());
     }
 
@@ -41,7 +41,7 @@ record Administrator(Testbed testbed) {
         testbed.poll("the guard of " + node.label() + " to exit", () -> !host.isGuardRunning());
     }
 
-    void shutDown(NodePlan node) {
+    public void shutDown(NodePlan node) {
         stopAgent(node);
         testbed.powerOff(node);
     }

@@ -36,6 +36,7 @@ final class SoakClients implements AutoCloseable {
     private static final Duration BULK_PAUSE = Duration.ofMillis(500);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(300);
 
+    private static final String SYNCHRONOUS = "SELECT 1 WHERE current_setting('synchronous_standby_names') <> ''";
     private static final String TIMELINE = """
             SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int
              WHERE NOT pg_is_in_recovery()
@@ -131,15 +132,18 @@ final class SoakClients implements AutoCloseable {
     private void appendAndRead(Statement statement, NodePlan node, int timeline) throws SQLException {
         long value = lastValue.incrementAndGet();
         Result result = Result.FAILED;
+        boolean synchronous = false;
         try {
             statement.execute("BEGIN; INSERT INTO soak_values VALUES (" + value + ")");
+            boolean synchronousBefore = !numbers(statement, SYNCHRONOUS).isEmpty();
             result = Result.UNKNOWN;
             // A canceled synchronous wait also returns success. Only pgbaton could cancel it here, and it must not.
             statement.execute("COMMIT");
             result = Result.ACKNOWLEDGED;
             latestPrimary = node;
+            synchronous = synchronousBefore && !numbers(statement, SYNCHRONOUS).isEmpty();
         } finally {
-            appends.add(new Append(value, result, node.number(), timeline, System.nanoTime()));
+            appends.add(new Append(value, result, node.number(), timeline, System.nanoTime(), synchronous));
         }
         if (value % READ_EVERY == 0) {
             read(statement, value - READ_VALUES, value);

@@ -24,7 +24,8 @@ record SoakHistory(List<Append> appends, List<Read> reads) {
     }
 
     /// The insertion of a unique value. `timeline` is that of the server, and `endNanos` is monotonic.
-    record Append(long value, Result result, int node, int timeline, long endNanos) {}
+    /// `synchronous` is true if the server had synchronous standbys before and after the commit.
+    record Append(long value, Result result, int node, int timeline, long endNanos, boolean synchronous) {}
 
     /// A query on a primary for the values between `from` and `to`, inclusive.
     record Read(long from, long to, Result result, Set<Long> values, long startNanos) {}
@@ -54,11 +55,14 @@ record SoakHistory(List<Append> appends, List<Read> reads) {
         NavigableMap<Long, Append> byValue = new TreeMap<>();
         appends.forEach(append -> byValue.put(append.value(), append));
         return Stream.of(
-                        mode == SoakMode.STRICT
-                                ? describe("acknowledged values were lost in strict mode", lost(surviving))
-                                : describe(
+                        describe(
+                                        "acknowledged values were lost in " + mode + " mode",
+                                        lost(surviving).stream()
+                                                .filter(mode::protects)
+                                                .toList())
+                                .or(() -> describe(
                                         "acknowledged values were lost without a report",
-                                        unreported(surviving, reports)),
+                                        unreported(surviving, reports))),
                         describe(
                                 "values were read although their append failed or never ran",
                                 phantoms(byValue, surviving)),

@@ -1,11 +1,13 @@
 package io.pgbaton.fleet.chaos.soak;
 
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.request.CloneOptions;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.chaos.Testbed;
+import io.pgbaton.fleet.chaos.scenario.Administrator;
 import io.pgbaton.fleet.hosts.NetworkHost;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
@@ -14,6 +16,7 @@ import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.fleet.run.FaultTarget;
+import io.pgbaton.fleet.run.FleetComponent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +35,7 @@ final class SoakInjector implements AutoCloseable {
 
     private static final Duration REPLAY_PAUSE = Duration.ofMillis(400);
     private static final Duration FAILOVER_PAUSE = Duration.ofSeconds(5);
+    private static final Duration RESTORE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final String WAL_BURST =
             "SELECT count(pg_logical_emit_message(true, 'soak', repeat('x', 1048576))) FROM generate_series(1, 48)";
@@ -44,18 +49,25 @@ final class SoakInjector implements AutoCloseable {
     private final PgbenchDatabase database;
     private final SoakDryRuns commands;
     private final SoakClients clients;
+    private final SoakBackup backup;
+    private final SoakDisks disks;
+    private final Administrator admin;
     private final NodePlan primary;
+    private final Set<String> undoCommands = new LinkedHashSet<>();
     private final List<Thread> throttles = new ArrayList<>();
-    private final Set<NodePlan> interruptedRewinds = new HashSet<>();
+    private final Set<NodePlan> expectedClones = new HashSet<>();
     private final Set<NodePlan> poweredOff = new HashSet<>();
     private boolean slowArchive;
     private volatile boolean closed;
 
-    SoakInjector(Testbed testbed, SoakDryRuns commands, SoakClients clients, NodePlan primary) {
+    SoakInjector(Testbed testbed, SoakDryRuns commands, SoakClients clients, SoakBackup backup, NodePlan primary) {
         this.testbed = testbed;
         this.database = new PgbenchDatabase(testbed.fleet());
         this.commands = commands;
         this.clients = clients;
+        this.backup = backup;
+        this.disks = new SoakDisks(testbed.hosts());
+        this.admin = new Administrator(testbed);
         this.primary = primary;
     }
 
@@ -91,6 +103,12 @@ final class SoakInjector implements AutoCloseable {
             case POWER_OFF -> {
                 testbed.powerOff(node);
                 poweredOff.add(node);
+                disks.losePower(node);
+            }
+            case SHUT_DOWN -> {
+                admin.shutDown(node);
+                poweredOff.add(node);
+                testbed.hosts().disk(node).sync();
             }
             case POWER_ON -> {
                 testbed.powerOn(node);
@@ -104,6 +122,8 @@ final class SoakInjector implements AutoCloseable {
                 testbed.service().kill();
                 testbed.await("the failover service to restart", testbed.service()::start);
             }
+            case KILL_KAFKA -> testbed.brokers().forEach(FleetComponent::kill);
+            case FREEZE_KAFKA -> testbed.brokers().forEach(FleetComponent::hang);
             case ISOLATE ->
                 cut(
                         node,
@@ -122,6 +142,17 @@ final class SoakInjector implements AutoCloseable {
             case ACKNOWLEDGE -> commands.submit(new Request.Acknowledge());
             case PAUSE ->
                 commands.submit(new Request.Pause("soak", Instant.now().plus(FAILOVER_PAUSE)));
+            case REINIT -> reinitialize(node);
+            case TAG_NOSYNC -> {
+                String tag = "node tag --cluster " + testbed.name() + " --node-id " + id;
+                admin.run(tag + " nosync=true");
+                undoCommands.add(tag + " --remove nosync");
+            }
+            case SET_LONGER_LEASE -> setPolicy("lease=6s");
+            case SET_RESTART_ON_CRASH -> setPolicy("on_crash=restart");
+            case SET_STRICT_MODE -> setPolicy("synchronous_mode=strict");
+            case SET_PRIORITY_SELECTION -> setPolicy("synchronous_selection=priority");
+            case BACK_UP -> backup.take(database, node);
             case CHECKPOINT -> database.checkpoint(node);
             case WAL_BURST -> database.execute(node, "SET synchronous_commit = local", WAL_BURST);
             case LARGE_INSERT -> Thread.ofPlatform().daemon().start(() -> insertUntilHostIsLost(node));
@@ -129,9 +160,10 @@ final class SoakInjector implements AutoCloseable {
         }
     }
 
-    /// Returns the nodes that were being rewound when a fault occurred. Only a clone repairs a partial rewind.
-    Set<NodePlan> interruptedRewinds() {
-        return interruptedRewinds;
+    /// Returns the nodes that were reinitialized, or were being rewound when a fault occurred. Only a clone repairs a
+    /// partial rewind.
+    Set<NodePlan> expectedClones() {
+        return expectedClones;
     }
 
     @Override
@@ -144,6 +176,8 @@ final class SoakInjector implements AutoCloseable {
 
     /// Reverts the round's settings. Every server must be running.
     void resetSettings() {
+        undoCommands.forEach(admin::run);
+        backup.discard();
         if (slowArchive) {
             database.cluster()
                     .nodes()
@@ -152,12 +186,27 @@ final class SoakInjector implements AutoCloseable {
         }
     }
 
+    private void setPolicy(String assignment) {
+        admin.run("cluster policy set " + testbed.name() + " " + assignment);
+        undoCommands.add("cluster policy reset " + testbed.name());
+    }
+
+    private void reinitialize(NodePlan node) {
+        List<Object> before = disks.identity(node).orElseThrow();
+        expectedClones.add(node);
+        commands.submit(new Request.CloneStandby(new NodeId(node.number()), null, CloneOptions.NONE.replacing(true)));
+        testbed.check(
+                Deadline.in(RESTORE_TIMEOUT)
+                        .await(() -> !disks.identity(node).orElse(before).equals(before)),
+                node.label() + " was not reinitialized, although no fault was active");
+    }
+
     private void noteRewinds() {
         for (NodePlan node : database.cluster().nodes()) {
             try {
                 if (Files.readString(testbed.fleet().folder().agentState(node).resolve("rebuilding"))
                         .startsWith("rewind")) {
-                    interruptedRewinds.add(node);
+                    expectedClones.add(node);
                 }
             } catch (IOException e) {
                 // The marker exists only during a rewind or clone.

@@ -5,10 +5,16 @@ import java.util.Locale;
 /// The replication mode under test.
 public enum SoakMode {
     STRICT,
+    ON,
     ASYNC;
 
     String failoverSetting() {
-        return "pgbaton.failover.synchronous-mode=" + (this == STRICT ? "strict" : "off");
+        return "pgbaton.failover.synchronous-mode=" + (this == ASYNC ? "off" : this);
+    }
+
+    /// Whether no failover may lose `append` once it is acknowledged.
+    boolean protects(SoakHistory.Append append) {
+        return this == STRICT || (this == ON && append.synchronous());
     }
 
     @Override

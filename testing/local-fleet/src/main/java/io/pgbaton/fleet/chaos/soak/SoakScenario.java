@@ -4,14 +4,17 @@ import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.FleetLayout;
+import io.pgbaton.fleet.chaos.FleetNeed;
 import io.pgbaton.fleet.chaos.FleetSpec;
 import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.ScenarioRunner;
+import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
+import io.pgbaton.fleet.process.Teardown;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +32,9 @@ public final class SoakScenario {
 
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
+    /// A disk has this much space in addition to the data, its clone and the WAL of the initial load.
+    private static final int WAL_MEGABYTES = 4096;
+
     private final SoakOptions options;
     private final Path logs;
     private final ConsoleOutput console;
@@ -41,26 +47,44 @@ public final class SoakScenario {
     }
 
     public SoakReport run() {
-        FleetSpec spec = FleetSpec.of(true, List.of())
-                .withPostgres(options.postgres(), "shared_buffers = '128MB'")
+        Disk.missing().ifPresent(reason -> {
+            throw new FleetException("Cannot run the soak: " + reason);
+        });
+        try (Teardown teardown = Teardown.begin()) {
+            return runWith(
+                    new SoakBackup(teardown.register(TestDirectories.temporary("backup"), TestDirectories::delete)));
+        }
+    }
+
+    private SoakReport runWith(SoakBackup backup) {
+        // An older agent may not know clone_command.
+        FleetSpec spec = FleetSpec.of(
+                        true, options.oldAgent().isPresent() ? List.of() : backup.agentLines(options.postgres()))
+                .withPostgres(
+                        options.postgres(),
+                        "shared_buffers = '128MB'",
+                        "archive_mode = on",
+                        "archive_command = '" + backup.archiveCommand() + "'")
+                .withDisks(3L * options.megabytes() + WAL_MEGABYTES)
                 .withFailoverLine(options.mode().failoverSetting());
         FleetLayout layout = options.oldAgent().isPresent() ? FleetLayout.MIXED_AGENTS : FleetLayout.STANDARD;
         try (HostFleet hosts = HostFleet.start(
                 layout,
-                Set.of(),
+                Set.of(FleetNeed.DISKS),
                 options.oldAgent().map(spec::upgradingFrom).orElse(spec),
                 Optional.of(logs),
                 console)) {
-            return hosts.asOperator(() -> runOn(hosts));
+            backup.finishSetup();
+            return hosts.asOperator(() -> runOn(hosts, backup));
         }
     }
 
-    private SoakReport runOn(HostFleet hosts) {
+    private SoakReport runOn(HostFleet hosts, SoakBackup backup) {
         PgbenchDatabase database = new PgbenchDatabase(hosts.fleet());
         database.fill(options.megabytes(), console);
         try (SoakEvents events = new SoakEvents(hosts.fleet(), database.cluster())) {
             SoakClients clients = new SoakClients(database);
-            SoakScript script = new SoakScript(options, database, clients, events, console);
+            SoakScript script = new SoakScript(options, database, clients, events, backup, console);
             boolean passed = false;
             try {
                 ScenarioResult result;

@@ -23,6 +23,11 @@ final class SoakSchedule {
         DISTURBED_SWITCHOVER,
         DISTURBED_RESTART,
         SECOND_FAILOVER,
+        REBOOT_WITHOUT_KAFKA,
+        ROLLING_SHUTDOWN,
+        CHANGED_POLICY,
+        /// The primary fails while a standby that was restored from a backup replays the archive.
+        RESTORED_STANDBY,
         RANDOM
     }
 
@@ -44,6 +49,11 @@ final class SoakSchedule {
             List.of(SoakAction.KILL_AGENT, SoakAction.CUT_FROM_KAFKA, SoakAction.CUT_FROM_NODES);
     private static final List<SoakAction> LAGS =
             List.of(SoakAction.STALL_STREAM, SoakAction.STALL_REPLAY, SoakAction.SLOW_REPLAY);
+    private static final List<SoakAction> POLICIES = List.of(
+            SoakAction.SET_LONGER_LEASE,
+            SoakAction.SET_RESTART_ON_CRASH,
+            SoakAction.SET_STRICT_MODE,
+            SoakAction.SET_PRIORITY_SELECTION);
 
     private final SplittableRandom random;
     private final List<Theme> themes = new ArrayList<>();
@@ -71,6 +81,10 @@ final class SoakSchedule {
             case DISTURBED_SWITCHOVER -> disturbed(SoakAction.SWITCH_OVER_TO, one, other);
             case DISTURBED_RESTART -> disturbed(SoakAction.RESTART, pick(NODES), other);
             case SECOND_FAILOVER -> secondFailover(one);
+            case REBOOT_WITHOUT_KAFKA -> rebootWithoutKafka(pick(NODES));
+            case ROLLING_SHUTDOWN -> rollingShutdown(one);
+            case CHANGED_POLICY -> changedPolicy(one);
+            case RESTORED_STANDBY -> restoredStandby(one, other);
             case RANDOM -> randomRound();
         }
         return new Round(theme, List.copyOf(steps));
@@ -130,6 +144,42 @@ final class SoakSchedule {
         add(pick(OUTAGES), Target.LATEST_PRIMARY, 0);
         add(SoakAction.AWAIT_SUCCESSOR_OF, Target.LATEST_PRIMARY, FAILOVER_MILLIS);
         addRandomFaults(2);
+    }
+
+    private void rebootWithoutKafka(Target rebooted) {
+        add(pick(List.of(SoakAction.KILL_KAFKA, SoakAction.FREEZE_KAFKA)), Target.CLUSTER, random.nextInt(500, 5_000));
+        add(pick(List.of(SoakAction.SHUT_DOWN, SoakAction.POWER_OFF)), rebooted);
+        add(SoakAction.POWER_ON, rebooted, random.nextInt(4_000, 12_000));
+        addRandomFaults(3);
+    }
+
+    private void rollingShutdown(Target lagging) {
+        add(pick(LAGS), lagging);
+        add(SoakAction.SHUT_DOWN, Target.PRIMARY, 0);
+        add(SoakAction.AWAIT_SUCCESSOR_OF, Target.PRIMARY, FAILOVER_MILLIS);
+        add(SoakAction.POWER_ON, Target.PRIMARY, random.nextInt(1_000, 6_000));
+        add(SoakAction.SHUT_DOWN, Target.LATEST_PRIMARY);
+        addRandomFaults(2);
+    }
+
+    private void changedPolicy(Target tagged) {
+        add(pick(POLICIES), Target.CLUSTER, 0);
+        add(SoakAction.TAG_NOSYNC, tagged);
+        add(pick(LAGS), pick(STANDBYS), 0);
+        add(pick(POLICIES), Target.CLUSTER);
+        add(pick(OUTAGES), Target.PRIMARY, 0);
+        add(SoakAction.AWAIT_SUCCESSOR_OF, Target.PRIMARY, FAILOVER_MILLIS);
+        addRandomFaults(3);
+    }
+
+    private void restoredStandby(Target restored, Target other) {
+        add(SoakAction.BACK_UP, Target.PRIMARY, 0);
+        add(SoakAction.WAL_BURST, Target.PRIMARY, 0);
+        add(SoakAction.REINIT, restored);
+        add(pick(LAGS), other);
+        add(pick(OUTAGES), Target.PRIMARY, 0);
+        add(SoakAction.AWAIT_SUCCESSOR_OF, Target.PRIMARY, FAILOVER_MILLIS);
+        addRandomFaults(3);
     }
 
     private void randomRound() {

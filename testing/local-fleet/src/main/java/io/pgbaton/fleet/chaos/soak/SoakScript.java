@@ -10,9 +10,6 @@ import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +29,7 @@ final class SoakScript implements Scenario.Script {
     private final SoakClients clients;
     private final SoakDryRuns dryRuns;
     private final SoakEvents events;
+    private final SoakBackup backup;
     private final ConsoleOutput console;
     private final List<String> journal = new ArrayList<>();
     private int rounds;
@@ -44,12 +42,14 @@ final class SoakScript implements Scenario.Script {
             PgbenchDatabase database,
             SoakClients clients,
             SoakEvents events,
+            SoakBackup backup,
             ConsoleOutput console) {
         this.options = options;
         this.database = database;
         this.failover = new FailoverApi(database.fleet().login());
         this.clients = clients;
         this.events = events;
+        this.backup = backup;
         this.console = console;
         this.dryRuns = new SoakDryRuns(failover, database, this::log);
     }
@@ -80,7 +80,7 @@ final class SoakScript implements Scenario.Script {
     }
 
     private void run(SoakSchedule.Round round, Testbed testbed) {
-        if (options.mode() == SoakMode.STRICT && round.theme() == SoakSchedule.Theme.CONFIRMING_STANDBY_RESTARTS) {
+        if (options.mode() != SoakMode.ASYNC && round.theme() == SoakSchedule.Theme.CONFIRMING_STANDBY_RESTARTS) {
             testbed.poll(
                     "both standbys to be synchronous",
                     () -> database.query(
@@ -91,11 +91,14 @@ final class SoakScript implements Scenario.Script {
         }
         Instant start = Instant.now();
         NodePlan primary = testbed.currentPrimary();
+        SoakDisks disks = new SoakDisks(testbed.hosts());
         Map<NodePlan, List<Object>> directories = new HashMap<>();
-        database.cluster().nodes().forEach(node -> directories.put(node, directoryIdentity(node)));
+        database.cluster()
+                .nodes()
+                .forEach(node -> directories.put(node, disks.identity(node).orElseThrow()));
         rounds++;
         log("round " + rounds + ", " + round.title());
-        SoakInjector injector = new SoakInjector(testbed, dryRuns, clients, primary);
+        SoakInjector injector = new SoakInjector(testbed, dryRuns, clients, backup, primary);
         try (injector) {
             round.steps().forEach(step -> perform(step, injector));
         }
@@ -106,21 +109,19 @@ final class SoakScript implements Scenario.Script {
         injector.resetSettings();
         dryRuns.compareWithoutFaults(rounds, testbed.currentPrimary());
         awaitWhole();
-        int lost = clients.history()
-                .lost(clients.valuesOn(testbed.currentPrimary()))
-                .size();
+        List<SoakHistory.Append> lost = clients.history().lost(clients.valuesOn(testbed.currentPrimary()));
         log("  whole with primary " + clients.latestPrimary().name() + "; " + faults + " of " + options.faults()
-                + " faults, " + lost + " acknowledged values lost so far");
-        if (lost > 0 && options.mode() == SoakMode.STRICT) {
+                + " faults, " + lost.size() + " acknowledged values lost so far");
+        if (lost.stream().anyMatch(options.mode()::protects)) {
             throw new FleetException("round " + rounds + " lost acknowledged values");
         }
         for (NodePlan node : database.cluster().nodes()) {
-            if (!directoryIdentity(node).equals(directories.get(node))) {
+            if (!disks.identity(node).orElseThrow().equals(directories.get(node))) {
                 clones++;
                 log("  " + node.name() + " was cloned");
                 if (!node.equals(primary)
                         && !events.wasPromoted(node, start)
-                        && !injector.interruptedRewinds().contains(node)) {
+                        && !injector.expectedClones().contains(node)) {
                     throw new FleetException("the healthy standby " + node.name() + " was cloned in round " + rounds);
                 }
             }
@@ -172,18 +173,6 @@ final class SoakScript implements Scenario.Script {
                         .allMatch(node -> servers.snapshot(node)
                                 .filter(ServerSnapshot::receiving)
                                 .isPresent());
-    }
-
-    /// A clone replaces these directories and a rewind keeps them, so detecting a clone does not rely on events.
-    private List<Object> directoryIdentity(NodePlan node) {
-        Path data = database.fleet().folder().dataDirectory(node);
-        try {
-            return List.of(
-                    Files.getAttribute(data.resolve("base"), "unix:ino"),
-                    Files.getAttribute(data.resolve("global"), "unix:ino"));
-        } catch (IOException e) {
-            throw new FleetException("Failed to read the data directory of " + node.label() + ": " + e, e);
-        }
     }
 
     private void log(String text) {

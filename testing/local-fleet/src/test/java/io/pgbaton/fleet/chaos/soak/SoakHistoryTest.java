@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 class SoakHistoryTest {
 
     private static final List<Append> APPENDS = List.of(
-            new Append(1, Result.ACKNOWLEDGED, 1, 3, 10),
-            new Append(2, Result.ACKNOWLEDGED, 1, 3, 20),
-            new Append(3, Result.UNKNOWN, 1, 3, 30),
-            new Append(4, Result.FAILED, 1, 3, 40));
+            new Append(1, Result.ACKNOWLEDGED, 1, 3, 10, true),
+            new Append(2, Result.ACKNOWLEDGED, 1, 3, 20, false),
+            new Append(3, Result.UNKNOWN, 1, 3, 30, false),
+            new Append(4, Result.FAILED, 1, 3, 40, false));
 
     @Test
     void unknownAppendMayOrMayNotSurvive() {
@@ -31,6 +31,14 @@ class SoakHistoryTest {
                 .singleElement()
                 .asString()
                 .startsWith("2 acknowledged values were lost in strict mode");
+    }
+
+    @Test
+    void modeOnRejectsReportedLossOfSynchronousCommit() {
+        assertThat(afterTotalLoss(SoakMode.ON, new ReportedLoss(1, 3, OptionalLong.of(2), 50)))
+                .singleElement()
+                .asString()
+                .startsWith("1 acknowledged values were lost in on mode");
     }
 
     @Test
