@@ -52,7 +52,7 @@ public final class WhileHalted {
         boolean recoverable =
                 quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
         boolean electable = recoverable
-                && (isBack(situation.primary(), released)
+                && (isBack(situation.primary(), lease.hasCertainlyEnded())
                         || isLastWriterBack()
                         || isMissingNodeStarting()
                         || AgentReplacement.isPrimaryReplaced(situation)
@@ -158,9 +158,9 @@ public final class WhileHalted {
                         .isPresent();
     }
 
-    /// Whether a former primary has reported since the halt, and is either still writable or fenced and running as a
-    /// standby with all of its WAL.
-    private boolean isBack(NodeId node, boolean released) {
+    /// Whether a former primary has reported since the halt, and is either still writable, or runs without a lease as
+    /// a standby with all of its WAL.
+    private boolean isBack(NodeId node, boolean leaseEnded) {
         return situation
                 .of(node)
                 .lastHeartbeat()
@@ -168,8 +168,8 @@ public final class WhileHalted {
                 .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
                 .filter(_ -> situation.isReporting(node) && !situation.of(node).isDuplicate(situation.moment()))
                 .filter(last -> last.condition() == NodeCondition.WRITABLE
-                        ? !released && situation.view().isPrimary(node)
-                        : released
+                        ? !leaseEnded && situation.view().isPrimary(node)
+                        : leaseEnded
                                 && last.heartbeat().servesAs(Role.STANDBY)
                                 && !wasEvaluated(node)
                                 && !isRestored(last.heartbeat()))

@@ -14,7 +14,6 @@ import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
-import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
@@ -188,10 +187,10 @@ public final class ElectionChoice {
         ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 
-    /// Whether the old primary's agent is reporting and has fenced it. The node will return as a standby with all
+    /// Whether the old primary's agent is reporting and holds no lease. The node will return as a standby with all
     /// WAL.
     private boolean mayFormerReturn() {
-        return situation.lease() instanceof LeaseStatus.Released
+        return situation.lease().hasCertainlyEnded()
                 && situation.isReporting(situation.primary())
                 && !situation.phaseLasted(situation.rules().timeouts().promotion());
     }
