@@ -27,10 +27,9 @@ public record FitnessAssessment(ClusterView view, Function<NodeId, Optional<Node
         List<Defect> defects = new ArrayList<>();
         for (ClusterView.Member reporter : view.members()) {
             for (Defect defect : reportedBy(reporter.node())) {
-                // A server that is down rejects every peer, and is reported as down.
                 if (defect.peer() == null
                         ? reporter.node().equals(node)
-                        : node.equals(defect.peer()) && readiness(node).isPresent()) {
+                        : node.equals(defect.peer()) && !isExplainedByOutage(node, defect)) {
                     defects.add(isShared(node, defect) ? defect.asWarning() : defect);
                 }
             }
@@ -38,6 +37,11 @@ public record FitnessAssessment(ClusterView view, Function<NodeId, Optional<Node
         shortage(node).ifPresent(defects::add);
         defects.sort(Comparator.comparing(Defect::impact).reversed());
         return defects;
+    }
+
+    /// A server that is down rejects every peer, and is reported as down. Another client can still use its name.
+    private boolean isExplainedByOutage(NodeId node, Defect defect) {
+        return readiness(node).isEmpty() && !defect.check().equals(Defect.FOREIGN_SENDER);
     }
 
     /// A promotion makes nothing worse if the primary already has the same defect.
