@@ -108,7 +108,7 @@ public final class Operator {
 
     private void register(SimulatedHost host) {
         host.release();
-        if (host.server().files().isRebuildIncomplete) {
+        if (host.server().files().isRebuildIncomplete || host.server().files().lacksWal()) {
             directories.restore(host);
         }
         cluster.scheduler()
