@@ -94,6 +94,16 @@ class ReachableWalTest {
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
     }
 
+    @Test
+    void standbyReplacesPrimaryThatHasRestartedWithMoreWal() {
+        write(1, 1);
+        world.get(1).crash();
+        world.get(1).startAsStandby();
+
+        assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
+        assertThat(tails()).containsExactly("1 required");
+    }
+
     private void write(long bytes, int... nodes) {
         for (int node : nodes) {
             world.get(node).lsn += bytes;

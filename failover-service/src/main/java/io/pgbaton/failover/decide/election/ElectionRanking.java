@@ -105,13 +105,25 @@ record ElectionRanking(Situation situation, Phase.Freezing freezing, FreezeAnswe
                 freezing.cause() == Reason.SWITCHOVER_REQUESTED || freezing.cause() == Reason.CHOSEN_BY_OPERATOR;
         ranking = ranking.avoiding(node -> moves && node.resumes(), Disqualification.OUTGOING, all)
                 .avoiding(this::isAsynchronous, Disqualification.ASYNCHRONOUS, all);
-        if (new WalSources(situation, freezing, answers).isPrimaryTailRequired()) {
+        WalSources sources = new WalSources(situation, freezing, answers);
+        if (sources.isPrimaryTailRequired()) {
             for (Defect.Impact impact : List.of(Defect.Impact.values()).reversed()) {
                 ranking = ranking.avoiding(
                         node -> node.defect() != null && node.impact() == impact, Disqualification.UNFIT, all);
             }
         }
-        return ranking;
+        return !sources.prefersRestart() && standbyQualifies()
+                ? ranking.avoiding(Candidate::resumes, Disqualification.OUTGOING, all)
+                : ranking;
+    }
+
+    /// A primary that has failed is likely to fail again, so it yields to a standby that would qualify without it.
+    private boolean standbyQualifies() {
+        return !answers.formerPrimaries().isEmpty()
+                && new ElectionRanking(situation, freezing, answers.withoutFormerPrimaries(), leaseEnd)
+                        .best()
+                        .chosen()
+                        .isPresent();
     }
 
     /// The candidates take turns, so that one that always fails cannot block the others (rule E3).

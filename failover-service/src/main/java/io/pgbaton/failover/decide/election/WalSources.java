@@ -134,7 +134,7 @@ record WalSources(Situation situation, Phase.Freezing freezing, FreezeAnswers an
     }
 
     /// A failed switchover and an unfit standby prefer the old primary regardless of the setting.
-    private boolean prefersRestart() {
+    boolean prefersRestart() {
         boolean failedSwitchover = freezing.cause() == Reason.PROMOTION_TIMED_OUT && freezing.switchover() != null;
         boolean unfit = answers.promised().stream().anyMatch(standby -> standby.defect() != null)
                 && situation
