@@ -38,6 +38,8 @@ public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAns
                 .of(response.node())
                 .answerTo(freezing.next())
                 .map(FreezeAnswer::replaced)
+                // a registration accepts the directory as it is (rule C1)
+                .filter(_ -> situation.view().reign().held().isPresent())
                 .orElse(false);
         return !replaced
                 && !situation.hasLostWal(response.node(), response.position())
