@@ -13,6 +13,8 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.LastHeartbeat;
+import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
 /// @param missing the candidates that have not responded
 /// @param formerPrimaries the nodes that promised and may have accepted the last writes
 /// @param others the standbys that promised and are not candidates. They can still supply WAL (rule E1).
-/// @param pending the running standbys that are not candidates and have not promised
+/// @param pending the standbys that are not candidates and may still promise
 public record FreezeAnswers(
         List<Candidate> promised,
         List<NodeId> alive,
@@ -84,19 +86,33 @@ public record FreezeAnswers(
     }
 
     private void addOther(Situation situation, NodeId node, Optional<Candidate> response) {
-        if (!situation.isReporting(node) || !sharesHistory(situation, node)) {
+        // an instance that has just taken over may have no heartbeat of the node yet
+        boolean unknown = situation.of(node).heartbeat().isEmpty();
+        if (!unknown && !sharesHistory(situation, node)) {
             return;
         }
-        if (response.isPresent()) {
+        if (unknown || (response.isEmpty() && mayRespond(situation, node))) {
+            pending.add(node);
+        } else {
             response.filter(one -> !situation.isUnconfirmed(one.position().timeline()))
                     .ifPresent(others::add);
-        } else if (situation
-                .of(node)
-                .heartbeat()
-                .filter(last -> last.servesAs(Role.STANDBY))
-                .isPresent()) {
-            pending.add(node);
         }
+    }
+
+    /// A standby that fell silent together with the primary may only be slow to reconnect after a Kafka outage.
+    private static boolean mayRespond(Situation situation, NodeId node) {
+        MonotonicTime lost = situation
+                .of(situation.primary())
+                .lastHeartbeat()
+                .map(LastHeartbeat::at)
+                .orElse(situation.moment());
+        return situation
+                .of(node)
+                .lastHeartbeat()
+                .filter(last -> last.heartbeat().servesAs(Role.STANDBY))
+                .filter(last -> situation.isReporting(node)
+                        || last.at().plus(situation.rules().silenceTimeout()).compareTo(lost) > 0)
+                .isPresent();
     }
 
     /// A candidate that is still on an earlier timeline has never written (rule E3). One that an administrator chose
