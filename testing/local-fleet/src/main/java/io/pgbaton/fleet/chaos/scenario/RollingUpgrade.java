@@ -66,15 +66,11 @@ final class RollingUpgrade {
     }
 
     private static void upgradeSynchronous(Testbed testbed) {
-        for (ServiceInstance instance : testbed.fleet().plan().failovers()) {
-            new FileEditor(testbed.fleet())
-                    .append(
-                            testbed.fleet().folder().configuration(instance),
-                            "\npgbaton.failover.synchronous-mode=on\n");
-        }
-        restartServices(testbed);
+        restartInSynchronousMode(testbed);
         testbed.replicated().forEach(cluster -> cluster.poll("synchronous standbys", () -> isSynchronous(cluster)));
-        upgradeServices(testbed);
+        // The installation rewrites the configuration files.
+        testbed.fleet().installCurrentVersion();
+        restartInSynchronousMode(testbed);
         for (Testbed cluster : testbed.clusters()) {
             for (NodePlan node : cluster.cluster().members().reversed()) {
                 replaceAgent(cluster, node);
@@ -83,6 +79,14 @@ final class RollingUpgrade {
             }
         }
         failOver(testbed, Expectation.Loss.NONE);
+    }
+
+    private static void restartInSynchronousMode(Testbed testbed) {
+        FileEditor editor = new FileEditor(testbed.fleet());
+        for (ServiceInstance instance : testbed.fleet().plan().failovers()) {
+            editor.append(testbed.fleet().folder().configuration(instance), "\npgbaton.failover.synchronous-mode=on\n");
+        }
+        restartServices(testbed);
     }
 
     private static boolean isSynchronous(Testbed testbed) {
