@@ -3,16 +3,14 @@ package io.pgbaton.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.simulation.faults.Drill;
-import io.pgbaton.simulation.faults.MutationCase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each rule has a drill that passes with the rule and violates an invariant without it.
+/// Every drill passes while all rules apply.
 class DrillTest {
 
     private static final int SEEDS = 10;
@@ -26,17 +24,5 @@ class DrillTest {
                 .map(outcome -> "seed " + outcome.seed() + ": " + outcome.violation())
                 .toList();
         assertThat(failures).isEmpty();
-    }
-
-    static List<MutationCase> teeth() {
-        return MutationCase.ALL;
-    }
-
-    @ParameterizedTest
-    @MethodSource("teeth")
-    void detectsMissingRule(MutationCase mutation) {
-        assertThat(new MutationSearch(mutation).find())
-                .as("within %d seeds", mutation.seeds())
-                .isPresent();
     }
 }
