@@ -1,6 +1,7 @@
 package io.pgbaton.failover.evidence;
 
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.id.Boot;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.FreezeAnswer;
@@ -34,9 +35,9 @@ public record ClusterEvidence(
         Map<NodeId, EarlierPosition> earlierPositions,
         StoredViews storedViews) {
 
-    /// A WAL position and the agent that reported it.
-    public record EarlierPosition(
-            String boot, Heartbeat.Wal wal, @Nullable PrimaryPosition replayed) {}
+    /// A WAL position and the agent that reported it. `replayed` includes the agent's earlier processes, because a
+    /// host that is reverted to a snapshot starts a new one.
+    public record EarlierPosition(String boot, Heartbeat.Wal wal, LastHeartbeat.@Nullable Replayed replayed) {}
 
     public ClusterEvidence {
         nodes = List.copyOf(nodes);
@@ -84,14 +85,18 @@ public record ClusterEvidence(
         if (wal == null) {
             return this;
         }
+        String boot = heartbeat.beat().boot();
+        LastHeartbeat.Replayed known = Optional.ofNullable(earlierPositions.get(heartbeat.node()))
+                .filter(earlier -> installation(earlier.boot()).equals(installation(boot)))
+                .map(EarlierPosition::replayed)
+                .orElse(null);
         Map<NodeId, EarlierPosition> more = new HashMap<>(earlierPositions);
-        more.put(
-                heartbeat.node(),
-                new EarlierPosition(
-                        heartbeat.beat().boot(),
-                        wal,
-                        PrimaryPosition.replayedIn(heartbeat).orElse(null)));
+        more.put(heartbeat.node(), new EarlierPosition(boot, wal, LastHeartbeat.Replayed.after(known, heartbeat)));
         return new ClusterEvidence(nodes, barrier, renewal, traffic, more, storedViews);
+    }
+
+    private static Optional<String> installation(String boot) {
+        return Boot.of(boot).map(Boot::installation);
     }
 
     /// Returns the last WAL position of `node` that this service has read.
@@ -104,8 +109,9 @@ public record ClusterEvidence(
     /// Returns the positions that `node` is known to have replayed, before and since this instance took over.
     public Stream<PrimaryPosition> replayed(NodeId node) {
         return Stream.concat(
-                Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::replayed).stream(),
-                of(node).lastHeartbeat().map(LastHeartbeat::replayed).map(LastHeartbeat.Replayed::position).stream());
+                        Optional.ofNullable(earlierPositions.get(node)).map(EarlierPosition::replayed).stream(),
+                        of(node).lastHeartbeat().map(LastHeartbeat::replayed).stream())
+                .map(LastHeartbeat.Replayed::position);
     }
 
     /// Only a heartbeat from the current agent process shows that the node is alive (rule D2).

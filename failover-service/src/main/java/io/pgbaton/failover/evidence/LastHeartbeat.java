@@ -25,14 +25,17 @@ public record LastHeartbeat(
 
     /// A position in the WAL of one database system.
     public record Replayed(@Nullable SystemId system, PrimaryPosition position) {
-        static Optional<Replayed> in(Heartbeat heartbeat) {
+        /// Returns the further of `known` and the position that `heartbeat` reports.
+        static @Nullable Replayed after(@Nullable Replayed known, Heartbeat heartbeat) {
             return PrimaryPosition.replayedIn(heartbeat)
-                    .map(position -> new Replayed(heartbeat.server().systemId(), position));
+                    .map(position -> new Replayed(heartbeat.server().systemId(), position))
+                    .filter(reported -> known == null || reported.supersedes(known))
+                    .orElse(known);
         }
 
         /// A restarted server replays from an earlier position, possibly in a newer term. Only a change of the timeline
         /// or the system moves the position back.
-        boolean supersedes(Replayed known) {
+        private boolean supersedes(Replayed known) {
             PrimaryPosition before = known.position;
             return !Objects.equals(system, known.system)
                     || (position.term().isAtLeast(before.term())
@@ -54,7 +57,7 @@ public record LastHeartbeat(
                 heartbeat.server().wal(),
                 WriteHistory.first(now),
                 null,
-                Replayed.in(heartbeat).orElse(null));
+                Replayed.after(null, heartbeat));
     }
 
     LastHeartbeat then(Heartbeat next, MonotonicTime now) {
@@ -68,7 +71,7 @@ public record LastHeartbeat(
                 reported == null ? wal : reported,
                 writes.then(heartbeat, next, now),
                 at,
-                replayedWith(next));
+                Replayed.after(replayed, next));
     }
 
     LastHeartbeat repeated(Heartbeat next, long onTime, MonotonicTime now) {
@@ -80,14 +83,7 @@ public record LastHeartbeat(
                 next.server().wal(),
                 writes.repeated(heartbeat, next, onTime, now),
                 now,
-                replayedWith(next));
-    }
-
-    private @Nullable Replayed replayedWith(Heartbeat next) {
-        Replayed known = replayed;
-        return Replayed.in(next)
-                .filter(reported -> known == null || reported.supersedes(known))
-                .orElse(known);
+                Replayed.after(replayed, next));
     }
 
     /// Whether `next` reports the same condition and upstream.

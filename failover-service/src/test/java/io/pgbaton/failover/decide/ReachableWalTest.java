@@ -6,8 +6,13 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.evidence.ClusterEvidence;
+import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.util.List;
@@ -102,6 +107,28 @@ class ReachableWalTest {
 
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
         assertThat(tails()).containsExactly("1 required");
+    }
+
+    @Test
+    void newOwnerKnowsThePositionFromBeforeARevert() {
+        ScriptedAgent standby = world.get(2);
+        Heartbeat before = standby.installed("original", 1, "first-boot").beat();
+        standby.lsn--;
+        Heartbeat reverted = standby.installed("original", 1, "second-boot").beat();
+        Heartbeat ofOtherAgent = standby.installed("other", 1, "other-host").beat();
+
+        assertThat(replayedAfterTakeover(before, reverted)).isEqualTo(replayedAfterTakeover(before));
+        assertThat(replayedAfterTakeover(before, ofOtherAgent))
+                .isEqualTo(replayedAfterTakeover(ofOtherAgent))
+                .isNotEqualTo(replayedAfterTakeover(before));
+    }
+
+    private static List<PrimaryPosition> replayedAfterTakeover(Heartbeat... earlier) {
+        ClusterEvidence evidence = ClusterEvidence.none(new MonotonicTime(0));
+        for (Heartbeat heartbeat : earlier) {
+            evidence = evidence.withEarlierPosition(heartbeat);
+        }
+        return evidence.replayed(earlier[0].node()).toList();
     }
 
     private void write(long bytes, int... nodes) {

@@ -196,6 +196,8 @@ public enum Mutation {
     NO_COPY_FROM_STANDBYS,
     /// E1, E2: the failover service ignores how far the standbys have replayed.
     REPLAY_IGNORED,
+    /// E2, O1: a new owner uses only the position from a node's last agent process.
+    EARLIER_PROCESS_IGNORED,
     /// E2: an agent does not report that its data directory was replaced.
     REPLACEMENT_NOT_REPORTED,
     /// E2: the leader of a standby cluster connects to its source under its node name.

@@ -28,6 +28,9 @@ public final class PrimaryLoss {
 
     private static final Duration BOUND = Duration.ofSeconds(150);
 
+    /// A new owner reads 20 s of heartbeats (rule O1), and needs a few seconds to take over.
+    private static final Duration REMEMBERED = Duration.ofSeconds(15);
+
     private final SimulatedCluster cluster;
     private final ClusterFeatures features;
     private final DataDirectories directories;
@@ -36,6 +39,11 @@ public final class PrimaryLoss {
     private final List<SimulatedHost> standbys;
     private boolean standbyRestored;
     private Optional<NodeId> impersonated = Optional.empty();
+
+    private Optional<Revert> revert = Optional.empty();
+
+    /// A standby whose machine was reverted to a snapshot with the WAL `kept`.
+    private record Revert(NodeId node, Wal kept, long atNanos) {}
 
     private enum Kind {
         HOST_NEVER_RETURNS,
@@ -101,6 +109,12 @@ public final class PrimaryLoss {
             Wal reported = victim.server().files().wal.until(victim.server().applied());
             runFor(1_500, 2_000);
             snapshot.accept(reported);
+            revert = Optional.of(
+                    new Revert(victim.node(), backup.wal, cluster.scheduler().now()));
+            if (chance.percent(50)) {
+                runFor(3_000, 5_000);
+                restartServices();
+            }
         }
     }
 
@@ -116,12 +130,16 @@ public final class PrimaryLoss {
         disconnect(standby);
         if (chance.percent(30)) {
             runFor(1_000, 1_500);
-            cluster.services().members().forEach(service -> {
-                service.restart();
-                cluster.services().start(service);
-            });
+            restartServices();
         }
         runFor(0, 2_000);
+    }
+
+    private void restartServices() {
+        cluster.services().members().forEach(service -> {
+            service.restart();
+            cluster.services().start(service);
+        });
     }
 
     private void lose(Kind kind, boolean paused, Consumer<Wal> snapshot) {
@@ -168,6 +186,9 @@ public final class PrimaryLoss {
             }
         }
         Optional<SimulatedHost> promoted = writer();
+        // after a longer outage, nothing shows that the standby ever had more than its snapshot
+        revert.filter(reverted -> cluster.scheduler().now() - reverted.atNanos() > REMEMBERED.toNanos())
+                .ifPresent(reverted -> cluster.invariants().dataReverted(reverted.node(), reverted.kept()));
         cluster.kafka().up(true);
         if (promoted.isPresent()
                 && (cluster.reaches(_ -> !writer().equals(promoted), Duration.ofSeconds(20))

@@ -2,7 +2,6 @@ package io.pgbaton.simulation.service;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.decision.Decision;
-import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
@@ -23,12 +22,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +165,8 @@ final class SimulatedRecordSource implements RecordSource {
             heartbeats = reader;
             reader.start();
             SimulatedTopic<Report> all = link.kafka().heartbeats();
-            Map<NodeId, Inbound> positions = new TreeMap<>();
+            boolean perProcess = !start.mutations().has(Mutation.EARLIER_PROCESS_IGNORED);
+            SequencedMap<String, Inbound> positions = new LinkedHashMap<>();
             link.kafka()
                     .signatureFilter(all)
                     .of(all.from(Math.min(all.offsetWithin(LOOK_BACK), end), end))
@@ -175,7 +175,9 @@ final class SimulatedRecordSource implements RecordSource {
                             injected.add(new Inbound.ReportIn(PARTITION, each));
                         } else if (each instanceof Heartbeat heartbeat
                                 && heartbeat.server().wal() != null) {
-                            positions.put(heartbeat.node(), new Inbound.PositionIn(PARTITION, heartbeat));
+                            String sender = heartbeat.node() + "/"
+                                    + (perProcess ? heartbeat.beat().boot() : "");
+                            positions.putLast(sender, new Inbound.PositionIn(PARTITION, heartbeat));
                         }
                     });
             injected.addAll(positions.values());
