@@ -121,19 +121,23 @@ public record Lineage(
                 && theirs.ends().entrySet().containsAll(ours.ends().entrySet());
     }
 
-    /// The view does not record the timeline of a promotion that crashed, but the next primary may have streamed it.
-    /// This server may already have followed that primary to a later timeline.
+    /// The view lacks the timelines of crashed promotions and of provisional terms that it never adopted, but the next
+    /// primary may have streamed them. This server may have followed to a later timeline.
     private boolean mayBeInherited(
             Timeline local, List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs) {
         Lsn theirEnd = theirs.ends().get(local);
-        boolean followed = isPrefix(ours, theirs)
-                && opened.stream().noneMatch(entry -> entry.timeline().equals(ours.current()));
+        boolean followed =
+                isPrefix(ours, theirs) && !(records(opened, ours.current()) && records(known, ours.current()));
         return (local.equals(ours.current()) || followed)
-                && known.stream().noneMatch(entry -> entry.timeline().equals(local))
+                && !records(known, local)
                 && ours.beginOf(local).equals(theirs.beginOf(local))
                 && ours.beginOf(local)
                         .filter(begin -> theirEnd != null && theirEnd.compareTo(begin) > 0)
                         .isPresent();
+    }
+
+    private static boolean records(List<ClusterView.Opened> history, Timeline timeline) {
+        return history.stream().anyMatch(entry -> entry.timeline().equals(timeline));
     }
 
     private ClusterView.Opened openingOf(Timeline timeline) {

@@ -121,6 +121,17 @@ class LineageTest {
     }
 
     @Test
+    void r4ComparesWalAfterSeveralUnrecordedTimelines() {
+        String shared = "1\t0/5000000\tno\n2\t0/6000000\tno\n";
+        TimelineHistory ours = TimelineHistory.parse(new Timeline(3), shared);
+        TimelineHistory theirs = TimelineHistory.parse(new Timeline(4), shared + "3\t0/7000000\tno\n");
+        Lineage provisional = new Lineage(List.of(opened(2, 5), opened(3, 6)), null, new Timeline(3));
+
+        assertThat(provisional.compare(List.of(opened(4, 7)), ours, theirs, true))
+                .isEqualTo(new Lineage.Comparison.Undetermined(opened(2, 5), true));
+    }
+
+    @Test
     void noConflictIfOtherServerLacksTimeline() {
         TimelineHistory without =
                 TimelineHistory.parse(new Timeline(3), "1\t0/5000000\tno recovery target specified\n");
