@@ -108,6 +108,23 @@ class ControlPlaneFailureTest {
     }
 
     @Test
+    void confirmedStopReleasesExcusedStandbyWhoseServerIsDown() {
+        world = World.ofNodes(2);
+        world.get(1).silent = true;
+        world.get(2).excused = true;
+        world.get(2).crash();
+        world.run(Duration.ofMinutes(1));
+
+        world.submit(new Request.AcceptLoss(null, true));
+        world.run(Duration.ofSeconds(2));
+
+        assertThat(world.phase())
+                .isInstanceOfSatisfying(
+                        Phase.Freezing.class,
+                        open -> assertThat(open.released()).isTrue());
+    }
+
+    @Test
     void unknownLagHaltsUntilPrimaryReturns() {
         losePrimaryAndService();
         world.agents.values().forEach(agent -> agent.primaryPosition = null);

@@ -83,6 +83,7 @@ public final class ScriptedAgent {
 
     /// Whether it has announced a clean shutdown.
     public boolean stopping;
+    public boolean excused;
     public boolean detached;
     public boolean restoreRequested;
     public boolean earlierRelease;
@@ -190,7 +191,7 @@ public final class ScriptedAgent {
                                 : new AgentReport(
                                         500,
                                         stopping,
-                                        false,
+                                        excused,
                                         detached,
                                         restoreRequested,
                                         view.members().stream()

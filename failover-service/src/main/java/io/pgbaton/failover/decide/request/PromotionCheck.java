@@ -134,9 +134,12 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
                         && (open.released() || LeaseEndProof.hasCandidateSteppedDown(situation, open)));
     }
 
-    /// Whether the primary needs a grant from none of the standbys that are available, or may have excused one.
+    /// Whether the primary needs a grant from none of the standbys that are available, or may have excused one. An
+    /// excused agent blocks the election even while its server is down.
     private boolean isPeerRouteOutOfReach() {
-        return standbys().anyMatch(node -> situation.of(node).isExcused())
+        return servers()
+                        .anyMatch(node -> situation.isReporting(node)
+                                && situation.of(node).isExcused())
                 || (standbys().findAny().isPresent() && !new LeaseExtension(situation).canEndPeerRoute());
     }
 
