@@ -140,7 +140,15 @@ record BackupRestore(
                     .orElse(name() + " contains no control file, so it is not a data directory"));
         }
         moveUp(restoreDirectory, copy);
-        return Outcome.done("restored " + name());
+        return sync(copy, programs, timeout).orElse(Outcome.done("restored " + name()));
+    }
+
+    /// Writes the copy and its tablespaces to disk, which not every tool does. Returns the failure, if any.
+    static Optional<Outcome> sync(Path copy, PostgresPrograms programs, Duration timeout) {
+        PostgresPrograms.Result synced = programs.run(List.of("initdb", "--sync-only", "-D", copy.toString()), timeout);
+        return synced.succeeded()
+                ? Optional.empty()
+                : Optional.of(Outcome.failed("cannot write the copy to disk: " + synced.lastLine()));
     }
 
     private PostgresPrograms.Result restore(Path restoreDirectory, Duration timeout) {

@@ -72,10 +72,7 @@ record CommandCopy(
         mode.retainAll(PosixFilePermissions.fromString("rwxr-x---"));
         Files.setPosixFilePermissions(target.resolve("base"), mode);
         BackupRestore.moveUp(target, copy);
-        PostgresPrograms.Result synced = programs.run(List.of("initdb", "--sync-only", "-D", copy.toString()), timeout);
-        return synced.succeeded()
-                ? Postgres.Outcome.done("copied with clone_command")
-                : Postgres.Outcome.failed("cannot write the copy to disk: " + synced.lastLine());
+        return BackupRestore.sync(copy, programs, timeout).orElse(Postgres.Outcome.done("copied with clone_command"));
     }
 
     private Optional<String> problem(Path target, Duration timeout) throws IOException {

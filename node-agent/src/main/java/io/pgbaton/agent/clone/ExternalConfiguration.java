@@ -1,8 +1,8 @@
 package io.pgbaton.agent.clone;
 
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.request.CloneOptions.ExternalFiles;
-import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,8 @@ record ExternalConfiguration(SourceFiles.ExternalConfigFiles files, ExternalFile
                         Files.exists(target)
                                 ? Files.getPosixFilePermissions(target)
                                 : PosixFilePermissions.fromString("rw-------"));
-                AtomicFiles.move(temporary, target);
+                DurableFiles.sync(temporary);
+                DurableFiles.move(temporary, target);
             } catch (IOException e) {
                 throw new IOException(
                         "cannot write " + target + " (" + e.getClass().getSimpleName()

@@ -1,12 +1,12 @@
 package io.pgbaton.agent.clone;
 
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,12 +143,7 @@ public record TargetLayout(Map<Path, TargetDirectory> tablespaces, Optional<Targ
             Iterator<Path> all = files.iterator();
             while (all.hasNext()) {
                 Path file = all.next();
-                Files.copy(
-                        file,
-                        to.resolve(from.relativize(file).toString()),
-                        StandardCopyOption.COPY_ATTRIBUTES,
-                        StandardCopyOption.REPLACE_EXISTING,
-                        LinkOption.NOFOLLOW_LINKS);
+                DurableFiles.copy(file, to.resolve(from.relativize(file).toString()));
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.postgres;
 
-import io.pgbaton.credentials.AtomicFiles;
+import io.pgbaton.agent.state.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +8,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// Preserves the node-specific files in the data directory: configuration with its includes, certificates, keys and
 /// links, but not server logs. They are saved in the state directory before a rewind or clone overwrites them and
-/// restored afterwards, even if the agent is killed in between.
+/// restored afterwards, even if the agent is killed or the host loses power in between.
 public final class PreservedFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(PreservedFiles.class);
@@ -118,7 +117,7 @@ public final class PreservedFiles {
         for (Path entry : localEntries()) {
             save(entry, staging.resolve(entry.getFileName()));
         }
-        AtomicFiles.move(staging, backup);
+        DurableFiles.move(staging, backup);
     }
 
     private List<Path> localEntries() throws IOException {
@@ -185,7 +184,7 @@ public final class PreservedFiles {
         Path done = backup.resolveSibling("own-files.done");
         delete(done);
         if (areSaved()) {
-            AtomicFiles.move(backup, done);
+            DurableFiles.move(backup, done);
             delete(done);
         }
     }
@@ -199,11 +198,7 @@ public final class PreservedFiles {
     private static void copy(Path from, Path to) throws IOException {
         for (Path file : walk(from)) {
             if (!isExcluded(file)) {
-                Files.copy(
-                        file,
-                        to.resolve(from.relativize(file).toString()),
-                        StandardCopyOption.COPY_ATTRIBUTES,
-                        LinkOption.NOFOLLOW_LINKS);
+                DurableFiles.copy(file, to.resolve(from.relativize(file).toString()));
             }
         }
     }

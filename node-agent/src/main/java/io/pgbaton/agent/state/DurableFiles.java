@@ -6,12 +6,14 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
-/// Writes small files so that they survive a power failure intact.
+/// Writes files so that they survive a power failure intact.
 public final class DurableFiles {
 
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
@@ -41,8 +43,27 @@ public final class DurableFiles {
             }
             channel.force(true);
         }
-        AtomicFiles.move(temporary, file);
-        sync(directoryOf(file));
+        move(temporary, file);
+    }
+
+    /// Copies a file, a link or a directory without its entries, and keeps its permissions and timestamps.
+    public static void copy(Path from, Path to) throws IOException {
+        Files.copy(
+                from,
+                to,
+                StandardCopyOption.COPY_ATTRIBUTES,
+                StandardCopyOption.REPLACE_EXISTING,
+                LinkOption.NOFOLLOW_LINKS);
+        if (!Files.isSymbolicLink(to)) {
+            sync(to);
+        }
+        sync(directoryOf(to));
+    }
+
+    /// Renames a file or directory whose contents are already synced.
+    public static void move(Path from, Path to) throws IOException {
+        AtomicFiles.move(from, to);
+        sync(directoryOf(to));
     }
 
     public static void delete(Path file) throws IOException {
@@ -51,8 +72,9 @@ public final class DurableFiles {
         }
     }
 
-    public static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    /// Syncs a file or a directory.
+    public static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -2,10 +2,10 @@ package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,11 +75,12 @@ public final class DiscardedWal {
         Path target = archiveDirectory.resolve(
                 String.format(Locale.ROOT, "%s-%016X-%d", timeline, fork.bytes(), System.currentTimeMillis()));
         Files.createDirectories(target);
+        // The originals are destroyed next, so the copies must survive a power failure.
         for (Path segment : segments) {
-            sync(Files.copy(segment, target.resolve(segment.getFileName())));
+            DurableFiles.sync(Files.copy(segment, target.resolve(segment.getFileName())));
         }
-        sync(target);
-        sync(archiveDirectory);
+        DurableFiles.sync(target);
+        DurableFiles.sync(archiveDirectory);
         dropOldest();
         return Optional.of(target);
     }
@@ -98,13 +99,6 @@ public final class DiscardedWal {
                     archiveDirectory);
         }
         return fits;
-    }
-
-    /// The original is destroyed next, so the copy must survive a power failure.
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     /// Returns the segments of `timeline` that overlap the range from `fork` to `end`.
