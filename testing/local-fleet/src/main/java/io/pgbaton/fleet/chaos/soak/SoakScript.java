@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.chaos.soak;
 
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.fleet.ConsoleOutput;
 import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.access.FailoverApi;
@@ -104,6 +105,7 @@ final class SoakScript implements Scenario.Script {
         }
         log("  all faults ended");
         awaitWhole();
+        testbed.poll("Kafka to accept requests", this::acceptsRequests);
         dryRuns.compareRound();
         awaitWhole();
         injector.resetSettings();
@@ -152,6 +154,16 @@ final class SoakScript implements Scenario.Script {
             throw new FleetException("the cluster is not whole " + timeout.toSeconds() + " s after the faults of round "
                     + rounds + " ended; its phase is "
                     + failover.view(database.cluster().name()).phase());
+        }
+    }
+
+    /// The servers can recover before Kafka does, and the service stays ready during a short outage.
+    private boolean acceptsRequests() {
+        try {
+            failover.submit(database.cluster().name(), new Request.Acknowledge());
+            return true;
+        } catch (FleetException _) {
+            return false;
         }
     }
 
