@@ -6,10 +6,12 @@ import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.SimulationSettings;
 import io.pgbaton.simulation.Violation;
 import io.pgbaton.simulation.kafka.SimulatedKafka;
+import io.pgbaton.simulation.postgres.Wal;
 import io.pgbaton.simulation.runtime.Program;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// The drills for the choice of a candidate (rules F4, F5, O4). Each adds a standby to the cluster.
 final class ElectionDrills {
@@ -96,15 +98,31 @@ final class ElectionDrills {
         cluster.runUntil(_ -> added.disk().backup == null, LONG);
         cluster.network().cut(primary.address(), added.address());
         run(25_000, 26_000);
-        cluster.services().members().forEach(service -> {
-            service.restart();
-            cluster.services().start(service);
-        });
+        cluster.services().restartAll();
         run(10_000, 11_000);
         primary.server().kill();
         run(100, 200);
         primary.powerOff();
         run(20_000, 21_000);
+        primary.boot();
+    }
+
+    /// The host of the only standby that confirms commits is reverted to a snapshot, and the primary is lost. The
+    /// failover services restart after the standby has reported its lower position.
+    void confirmerReverted() {
+        others.forEach(standby -> cluster.network().cut(primary.address(), standby.address()));
+        run(20_000, 21_000);
+        Consumer<Wal> revert = new DataDirectories(cluster).snapshotOf(added);
+        run(2_000, 3_000);
+        cluster.network().cut(primary.address(), added.address());
+        Wal reported = added.server().files().wal.until(added.server().applied());
+        run(1_000, 1_200);
+        revert.accept(reported);
+        primary.powerOff();
+        cluster.services().members().forEach(service -> service.link().program().stop());
+        run(5_000, 6_000);
+        cluster.services().restartAll();
+        run(40_000, 41_000);
         primary.boot();
     }
 

@@ -113,7 +113,7 @@ public final class PrimaryLoss {
                     new Revert(victim.node(), backup.wal, cluster.scheduler().now()));
             if (chance.percent(50)) {
                 runFor(3_000, 5_000);
-                restartServices();
+                cluster.services().restartAll();
             }
         }
     }
@@ -130,16 +130,9 @@ public final class PrimaryLoss {
         disconnect(standby);
         if (chance.percent(30)) {
             runFor(1_000, 1_500);
-            restartServices();
+            cluster.services().restartAll();
         }
         runFor(0, 2_000);
-    }
-
-    private void restartServices() {
-        cluster.services().members().forEach(service -> {
-            service.restart();
-            cluster.services().start(service);
-        });
     }
 
     private void lose(Kind kind, boolean paused, Consumer<Wal> snapshot) {

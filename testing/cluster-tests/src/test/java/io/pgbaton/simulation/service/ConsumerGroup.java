@@ -31,6 +31,13 @@ public final class ConsumerGroup {
         members.forEach(this::start);
     }
 
+    public void restartAll() {
+        members.forEach(service -> {
+            service.restart();
+            start(service);
+        });
+    }
+
     /// Runs when a member's process has started.
     public void start(SimulatedService member) {
         beat(member, member.link().program().incarnation());
