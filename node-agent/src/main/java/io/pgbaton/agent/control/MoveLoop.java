@@ -245,7 +245,7 @@ public final class MoveLoop {
         Observation observation = server.observer().last();
         long detached = observation.state() == ServerState.STARTING
                 ? standbyMoves.startupWaitMillis()
-                : detachedMillis(observation);
+                : detachedMillis(observation, log.view());
         MoveSituation.Upstream upstream = new MoveSituation.Upstream(
                 standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         long now = cluster.leases().now();
@@ -278,8 +278,10 @@ public final class MoveLoop {
 
     /// Returns zero for a standby that is not expected to stream yet: a restarted delayed standby, or one that is
     /// restoring WAL from the backup archive.
-    private long detachedMillis(Observation observation) {
-        return observation.detachedSince() == null || observation.isDelayed() || catchUp.isProgressing(observation)
+    private long detachedMillis(Observation observation, ClusterView view) {
+        return observation.detachedSince() == null
+                        || observation.isDelayed()
+                        || catchUp.isProgressing(observation, view.reign().timeline())
                 ? 0
                 : (System.nanoTime() - observation.detachedSince()) / 1_000_000;
     }
