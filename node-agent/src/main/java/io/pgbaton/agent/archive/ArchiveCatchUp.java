@@ -25,7 +25,7 @@ public final class ArchiveCatchUp {
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
     /// The limit for a server that appears to have diverged. Its position and timeline are not read atomically, so
-    /// they are trusted only while replay stands still.
+    /// they are trusted only while replay makes no progress.
     private static final Duration DIVERGED_TIMEOUT = Duration.ofSeconds(5);
 
     private final ServerContext server;
