@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The content of a timeline history file: the current timeline and the switch point of each ancestor.
 public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
@@ -58,6 +59,21 @@ public record TimelineHistory(Timeline current, Map<Timeline, Lsn> ends) {
         }
         long beyond = end.bytesAheadOf(fork);
         return beyond == 0 ? Optional.empty() : Optional.of(new Divergence(timeline, Optional.of(fork), beyond));
+    }
+
+    /// Returns the WAL up to `end` that `other` lacks, given that it does not share the timeline `unshared`. The
+    /// result has no fork if the two histories have no timeline in common.
+    public Divergence beyond(TimelineHistory other, Timeline unshared, Lsn end) {
+        Optional<Lsn> fork = ends.keySet().stream()
+                .sorted()
+                .takeWhile(timeline -> timeline.compareTo(unshared) < 0
+                        && other.has(timeline)
+                        && beginOf(timeline).equals(other.beginOf(timeline)))
+                .max(Comparator.naturalOrder())
+                .flatMap(common -> Stream.of(ends, other.ends)
+                        .flatMap(each -> Stream.ofNullable(each.get(common)))
+                        .min(Comparator.naturalOrder()));
+        return new Divergence(current, fork, fork.map(end::bytesAheadOf).orElse(0L));
     }
 
     /// `fork` is where the histories diverge, or empty if this history does not contain the timeline. `bytes` is

@@ -1,7 +1,6 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
@@ -92,15 +91,5 @@ final class CloneCheck {
                 ? Optional.empty()
                 : Optional.of("the source runs PostgreSQL " + source + ", but pg_bindir has PostgreSQL " + local
                         + "; correct pg_bindir and reload the agent");
-    }
-
-    /// Records which local WAL a clone discards. Positions on two timelines with the same number cannot be
-    /// compared.
-    static void planDiscard(TimelineComparison.Plan plan, RejoinReport report) {
-        if (plan.reusedTimeline().isPresent()) {
-            report.plan(RejoinRecord.Discard.UNKNOWN);
-        } else {
-            plan.divergence().ifPresentOrElse(report::plan, () -> report.plan(RejoinRecord.Discard.NOTHING));
-        }
     }
 }

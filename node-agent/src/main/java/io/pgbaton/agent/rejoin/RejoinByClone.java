@@ -49,7 +49,9 @@ record RejoinByClone(
         if (!stopped.done() && server.observer().observe().state() == ServerState.RUNNING) {
             return MoveResult.failed(stopped.message());
         }
-        attempt.plan().ifPresent(plan -> CloneCheck.planDiscard(plan, report));
+        if (attempt.plan().isPresent()) {
+            report.plan(steps.timelines().discarded(attempt.plan().get()));
+        }
         Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(reason, diagnosis));
         if (!copied.done()) {
             return MoveResult.failed(copied.message());

@@ -221,7 +221,7 @@ final class RejoinProcedure {
         if (!stopped.done()) {
             return MoveResult.failed(stopped.message());
         }
-        report.plan(diagnosis.divergence());
+        report.plan(steps.timelines().discarded(plan));
         attempts.rewinding(diagnosis);
         Postgres.Outcome rewound = steps.rebuild().rewind(conninfo(plan.source()), plan, attempt.scope());
         if (!rewound.done() && attempt.scope().isCancelled()) {

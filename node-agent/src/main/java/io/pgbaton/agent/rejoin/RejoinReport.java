@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -83,7 +84,11 @@ final class RejoinReport {
         return Stored.of(RejoinRecord.withoutDetails(rewound ? Rebuild.REWIND : Rebuild.UNKNOWN));
     }
 
-    /// Records what the next rebuild will discard. The server must be stopped.
+    /// Records what the next rebuild will discard, which may be nothing. The server must be stopped.
+    synchronized void plan(Optional<TimelineHistory.Divergence> discarded) {
+        discarded.ifPresentOrElse(this::plan, () -> plan(Discard.NOTHING));
+    }
+
     synchronized void plan(TimelineHistory.Divergence divergence) {
         RejoinRecord record = stored.record();
         // after a failed rewind, pg_wal is no longer what it was when it was examined

@@ -108,6 +108,24 @@ final class TimelineComparison {
                 divergence));
     }
 
+    /// Returns the WAL that a rewind or clone according to `plan` discards. It can start on an earlier timeline if
+    /// the primary does not share the local one.
+    Optional<TimelineHistory.Divergence> discarded(Plan plan) throws IOException {
+        Optional<Timeline> unshared = plan.reusedTimeline()
+                .map(ClusterView.Opened::timeline)
+                .or(() -> plan.divergence()
+                        .filter(divergence -> divergence.fork().isEmpty())
+                        .map(TimelineHistory.Divergence::timeline));
+        if (unshared.isEmpty()) {
+            return plan.divergence();
+        }
+        FreezeAnswer.Position local = plan.positions().local();
+        Lsn end = new LocalWalEnd(server).read(local, local.furthest());
+        return Optional.of(server.directory()
+                .history(local.timeline())
+                .beyond(plan.positions().history(), unshared.get(), end));
+    }
+
     /// Only complete records count. The received position can be inside a record, and a restart forgets it.
     private Optional<TimelineHistory.Divergence> divergence(TimelineHistory remote, FreezeAnswer.Position local) {
         return remote.current().equals(local.timeline())

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TimelineHistoryTest {
 
@@ -31,6 +34,25 @@ class TimelineHistoryTest {
             assertThat(divergence.bytes()).isEqualTo(0x100);
             assertThat(divergence.fork()).contains(Lsn.parse("0/5000060"));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3 | 1 0/5000060;2 0/6000000 | 3 | 0/6000000
+            3 | 1 0/5000060;2 0/5F00000 | 3 | 0/5F00000
+            3 | 1 0/5000060;2 0/6800000 | 3 | 0/6000000
+            2 | 1 0/5000060             | 3 | 0/6000000
+            4 | 1 0/5000000             | 3 | 0/5000000
+            3 | 1 0/5000060;2 0/6000000 | 2 | 0/5000060
+            4 | 1 0/5000070;2 0/6000000 | 3 | 0/5000060
+            """)
+    void measuresUnsharedTimelinesFromTheLastCommonPosition(int current, String ends, int unshared, String fork) {
+        TimelineHistory other = TimelineHistory.parse(new Timeline(current), ends.replace(';', '\n'));
+        Lsn end = Lsn.parse("0/7000000");
+
+        assertThat(THIRD.beyond(other, new Timeline(unshared), end))
+                .isEqualTo(new TimelineHistory.Divergence(
+                        new Timeline(3), Optional.of(Lsn.parse(fork)), end.bytesAheadOf(Lsn.parse(fork))));
     }
 
     @Test

@@ -150,7 +150,12 @@ class HostLossTest {
         ClusterEvent.Outcome rejoin = cluster.awaitEvent(2, EventKind.NODE_REJOIN);
         assertThat(rejoin.details())
                 .contains("cloned again: timeline " + taken + " was created in term 2 on this node");
-        assertThat(rejoin.data()).containsEntry("reason", Reason.TIMELINE_TAKEN.name());
+        assertThat(rejoin.data())
+                .containsEntry("reason", Reason.TIMELINE_TAKEN.name())
+                .containsEntry("diverged_timeline", taken.toString())
+                .containsKeys("discarded_transactions", "discarded_kept_in");
+        assertThat(Long.parseLong(rejoin.data().get("discarded_transactions"))).isPositive();
+        assertThat(Path.of(rejoin.data().get("discarded_kept_in"))).isNotEmptyDirectory();
         assertThat(second.server.query("SELECT string_agg(n::text, ',') FROM t"))
                 .isEqualTo("2");
     }

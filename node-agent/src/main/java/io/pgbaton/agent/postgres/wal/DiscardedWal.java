@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres.wal;
 
+import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.state.DurableFiles;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +28,20 @@ public final class DiscardedWal {
     private static final Duration WALDUMP_IDLE_TIMEOUT = Duration.ofSeconds(60);
 
     private final PostgresPrograms programs;
-    private final Path wal;
+    private final DataDirectory directory;
     private final Path archiveDirectory;
 
     /// Each rewind gets its own subdirectory of `archiveDirectory`.
     public DiscardedWal(PostgresPrograms programs, DataDirectory directory, Path archiveDirectory) {
         this.programs = programs.whileActive(() -> false);
-        this.wal = directory.wal();
+        this.directory = directory;
         this.archiveDirectory = archiveDirectory;
     }
 
     /// The discarded range. `transactions` is empty if the WAL could not be read, and `kept` if it was not copied.
     public record Discarded(Timeline timeline, Lsn from, Lsn to, Optional<Long> transactions, Optional<Path> kept) {}
 
-    /// Preserves the `bytes` of WAL after `fork` on `timeline`. The server must be down.
+    /// Preserves the `bytes` of WAL after `fork` in the history of `timeline`. The server must be down.
     public Discarded preserve(Timeline timeline, Lsn fork, long bytes) throws IOException {
         Lsn end = new Lsn(fork.bytes() + bytes);
         return new Discarded(timeline, fork, end, commits(timeline, fork, end), copySegments(timeline, fork, end));
@@ -51,7 +53,7 @@ public final class DiscardedWal {
         PostgresPrograms.Result result = programs.run(
                 List.of(
                         "pg_waldump",
-                        "--path=" + wal,
+                        "--path=" + directory.wal(),
                         "--timeline=" + timeline,
                         "--rmgr=Transaction",
                         "--start=" + fork,
@@ -101,21 +103,18 @@ public final class DiscardedWal {
         return fits;
     }
 
-    /// Returns the segments of `timeline` that overlap the range from `fork` to `end`.
+    /// Returns the segments that overlap the range from `fork` to `end`. A segment in which a timeline ends belongs to
+    /// the next one.
     private List<Path> segments(Timeline timeline, Lsn fork, Lsn end) throws IOException {
-        WalFiles files = WalFiles.of(wal, timeline);
-        String first = files.nameAt(fork);
-        String last = files.nameAt(end);
-        try (Stream<Path> all = Files.list(wal)) {
-            return all.filter(file -> {
-                        String name = file.getFileName().toString();
-                        return name.length() == first.length()
-                                && name.compareTo(first) >= 0
-                                && name.compareTo(last) <= 0;
-                    })
-                    .sorted()
-                    .toList();
-        }
+        WalFiles files = WalFiles.of(directory, timeline);
+        TimelineHistory history = directory.history(timeline);
+        long size = files.segmentSize();
+        return LongStream.rangeClosed(fork.bytes() / size, end.bytes() / size)
+                .map(number -> (number + 1) * size - 1)
+                .mapToObj(last ->
+                        files.forTimeline(history.timelineAt(new Lsn(last))).segmentOf(last))
+                .filter(Files::exists)
+                .toList();
     }
 
     private void dropOldest() throws IOException {

@@ -41,10 +41,7 @@ public final class WalFiles {
     /// Takes the segment size from the largest of a few segments. A failed `pg_rewind` leaves truncated ones, and a
     /// running server may remove one at any time.
     public static WalFiles of(DataDirectory data, Timeline timeline) throws IOException {
-        return of(data.wal(), timeline);
-    }
-
-    static WalFiles of(Path wal, Timeline timeline) throws IOException {
+        Path wal = data.wal();
         try (Stream<Path> files = Files.list(wal)) {
             long size = files.filter(file ->
                             SEGMENT_NAME.matcher(file.getFileName().toString()).matches())
