@@ -17,6 +17,8 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Rules E1 and E3: the chosen node copies the WAL that other members have, and a failing candidate blocks no other.
 class ReachableWalTest {
@@ -65,6 +67,34 @@ class ReachableWalTest {
 
         assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
         assertThat(tails()).containsExactly("4 optional");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void copiesFromNodeThatMissedTheLastPrimaryUnlessItHasDiverged(long beyondFork, boolean copies) {
+        ScriptedAgent late = world.get(4);
+        write(100, 1, 2, 4);
+        late.silent = true;
+        world.run(LONG);
+        world.get(1).silent = true;
+        assertThat(world.runUntil(() -> world.isSteady(2), LONG)).isTrue();
+        world.submit(new Request.Acknowledge());
+        world.run(Duration.ofSeconds(5));
+
+        late.lsn += beyondFork;
+        late.ignoresCommands = true;
+        late.silent = false;
+        world.get(2).silent = true;
+        // node 3 has not reached the new timeline
+        world.get(3).upstream = null;
+        world.get(3).timeline = late.timeline;
+        world.get(3).ignoresCommands = true;
+        world.runUntil(() -> world.phase() instanceof Phase.Freezing, LONG);
+        late.ignoresCommands = false;
+        world.get(3).ignoresCommands = false;
+
+        assertThat(world.runUntil(() -> world.isSteady(3), LONG)).isTrue();
+        assertThat(tails()).isEqualTo(copies ? List.of("4 required") : List.of());
     }
 
     @Test

@@ -89,6 +89,7 @@ public record FreezeAnswers(
         // an instance that has just taken over may have no heartbeat of the node yet
         boolean unknown = situation.of(node).heartbeat().isEmpty();
         if (!unknown && !sharesHistory(situation, node)) {
+            response.filter(one -> isInherited(situation, one)).ifPresent(others::add);
             return;
         }
         if (unknown || (response.isEmpty() && mayRespond(situation, node))) {
@@ -97,6 +98,28 @@ public record FreezeAnswers(
             response.filter(one -> !situation.isUnconfirmed(one.position().timeline()))
                     .ifPresent(others::add);
         }
+    }
+
+    /// Whether the last writer had all WAL of this response when it was promoted. A node that has not followed it yet
+    /// is then on the current history too. The term of the node identifies its timeline (rule R4).
+    private static boolean isInherited(Situation situation, Candidate response) {
+        List<ClusterView.Opened> opened = situation.view().reign().opened();
+        NodeId writer = situation.lastWriter();
+        Timeline timeline = response.position().timeline();
+        Term term = situation
+                .of(response.node())
+                .heartbeat()
+                .map(last -> last.standing().term())
+                .orElse(Term.NONE);
+        return writer != null
+                && opened.stream().anyMatch(each -> each.timeline().equals(timeline) && term.isAtLeast(each.term()))
+                && situation
+                        .of(writer)
+                        .answerTo(opened.getLast().term())
+                        .map(FreezeAnswer::position)
+                        .filter(start -> start.timeline().equals(timeline)
+                                && start.furthest().compareTo(response.furthest()) >= 0)
+                        .isPresent();
     }
 
     /// A standby that fell silent together with the primary may only be slow to reconnect after a Kafka outage.

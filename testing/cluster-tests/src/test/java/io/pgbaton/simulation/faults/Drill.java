@@ -276,6 +276,7 @@ public enum Drill {
     PROMISES_LATE((cluster, _) -> new ElectionDrills(cluster).promisesLate()),
     SET_GROWS((cluster, _) -> new ElectionDrills(cluster).setGrows()),
     CONFIRMER_RESTORED((cluster, _) -> new ElectionDrills(cluster).confirmerRestored()),
+    SUCCESSOR_LOST_ALONE((cluster, _) -> new ElectionDrills(cluster).successorLostAlone()),
     CONFIRMER_REVERTED((cluster, _) -> new ElectionDrills(cluster).confirmerReverted()),
     ZONE_LOST((cluster, _) -> new ControlPlaneDrills(cluster).zoneLost()),
     MAJORITY_CUT_OFF((cluster, _) -> new ControlPlaneDrills(cluster).majorityCutOff()),

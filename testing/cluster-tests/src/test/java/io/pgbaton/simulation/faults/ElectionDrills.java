@@ -126,6 +126,38 @@ final class ElectionDrills {
         primary.boot();
     }
 
+    /// The successor copies the WAL of a crashed primary, and is lost before any other node has reached its timeline.
+    /// Only the former primary still has that WAL.
+    void successorLostAlone() {
+        run(8_000, 9_000);
+        List<SimulatedHost> standbys =
+                cluster.hosts().stream().filter(host -> host != primary).toList();
+        standbys.forEach(standby -> standby.server().program().stop());
+        primary.server().load(SimulationSettings.MAXIMUM_LAG / 10);
+        primary.server().kill();
+        Wal written = primary.server().files().wal;
+        run(100, 200);
+        standbys.forEach(standby -> standby.server().program().resume());
+        cluster.runUntil(_ -> standbys.stream().anyMatch(host -> host.server().isWritable()), LONG);
+        SimulatedHost successor = cluster.host(cluster.view().primary().orElseThrow());
+        boolean inherited = successor.server().files().wal.contains(written);
+        cluster.hosts().forEach(host -> cluster.network().cut(successor.address(), host.address()));
+        run(1_500, 2_000);
+        successor.powerOff();
+        if (cluster.reaches(
+                        _ -> cluster.hosts().stream()
+                                .anyMatch(host -> host.server().isWritable()),
+                        LONG)
+                && inherited
+                && cluster.hosts().stream()
+                        .map(SimulatedHost::server)
+                        .anyMatch(server ->
+                                server.isWritable() && !server.files().wal.contains(written))) {
+            throw new Violation("E1: a standby was promoted past WAL that the former primary had");
+        }
+        successor.boot();
+    }
+
     private boolean isSynchronous(SimulatedHost standby) {
         return cluster.view()
                 .policy()

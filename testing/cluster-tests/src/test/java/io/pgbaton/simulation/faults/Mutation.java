@@ -198,6 +198,8 @@ public enum Mutation {
     REPLAY_IGNORED,
     /// E2, O1: a new owner uses only the position from a node's last agent process.
     EARLIER_PROCESS_IGNORED,
+    /// E1: a candidate does not report how far it has copied, so the service does not know who shares its history.
+    PROMISE_NOT_REPEATED,
     /// E2: an agent does not report that its data directory was replaced.
     REPLACEMENT_NOT_REPORTED,
     /// E2: the leader of a standby cluster connects to its source under its node name.

@@ -106,6 +106,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.NO_COPY_FROM_STANDBYS), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.REPLAY_IGNORED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.EARLIER_PROCESS_IGNORED), Optional.of(Drill.CONFIRMER_REVERTED), 10),
+            new MutationCase(Set.of(Mutation.PROMISE_NOT_REPEATED), Optional.of(Drill.SUCCESSOR_LOST_ALONE), 10),
             new MutationCase(Set.of(Mutation.REPLACEMENT_NOT_REPORTED), Optional.of(Drill.CONFIRMER_RESTORED), 10),
             new MutationCase(Set.of(Mutation.OUTSIDER_USES_NODE_NAME), Optional.empty(), 300),
             new MutationCase(Set.of(Mutation.FOREIGN_SENDER_IGNORED), Optional.empty(), 300),

@@ -2,7 +2,10 @@ package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.Timeline;
+import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.WorkProgress;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
@@ -232,8 +235,17 @@ final class SimulatedPromoter {
             if (log.contains(own)) {
                 server.appendTail(log);
                 env.world().observer().rescued(env.self().node(), source, command.term(), log);
+                if (log != own && !env.world().mutations().has(Mutation.PROMISE_NOT_REPEATED)) {
+                    repeatPromise(log);
+                }
             }
             return log.contains(own) || own.contains(log);
+        }
+
+        private void repeatPromise(Wal log) {
+            FreezeAnswer.Position end = new FreezeAnswer.Position(
+                    new Timeline(log.timeline()), new Lsn(log.end()), new Lsn(server.applied()));
+            agent.answer(FreezeAnswer.promised(command.cluster(), command.node(), command.term(), end));
         }
 
         /// Continues when the tail has arrived or the fetch has failed.
