@@ -236,10 +236,8 @@ public final class RandomWalk {
         return cluster.view()
                         .primary()
                         .map(cluster::host)
-                        .filter(host -> !host.server().isWritable()
-                                && cluster.view()
-                                        .term()
-                                        .isAbove(host.disk().standing.term()))
+                        .filter(host ->
+                                !host.server().isWritable() && !host.agent().isRegistered())
                         .isPresent()
                 && cluster.hosts().stream()
                         .anyMatch(host -> host.agent().terms().isExcused());

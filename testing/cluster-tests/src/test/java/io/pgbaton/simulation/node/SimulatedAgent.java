@@ -140,7 +140,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
     /// Whether the view admits this installation. Until the decision log is read, the stored view applies (rule
     /// D2).
-    boolean isRegistered() {
+    public boolean isRegistered() {
         Run current = currentRun();
         ClusterView stored = env.host().disk().view;
         ClusterView view = current.log.view().version() > 0 || stored == null ? current.log.view() : stored;
