@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Determines what the responses to an election prove about the cluster's WAL (rules E1, E2).
 public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAnswers answers) {
@@ -20,15 +21,19 @@ public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAns
         return answers.all().stream().max(Candidate.BY_POSITION);
     }
 
-    /// The response from which every candidate with less WAL must copy. A standby with an agent of an earlier release
-    /// cannot supply WAL, so it is skipped unless commits have waited for it.
+    /// The response from which every candidate with less WAL must copy.
     public Optional<Candidate> source() {
+        return sources().max(Candidate.BY_POSITION);
+    }
+
+    /// A standby with an agent of an earlier release cannot supply WAL, so it is skipped unless commits have waited for
+    /// it. A skipped response proves nothing.
+    private Stream<Candidate> sources() {
         return answers.all().stream()
                 .filter(response -> response.resumes()
                         || !situation.of(response.node()).withholdsWal()
                         || situation.view().isPrimary(response.node())
-                        || situation.synchronousSets().stream().anyMatch(set -> set.has(response.node())))
-                .max(Candidate.BY_POSITION);
+                        || situation.synchronousSets().stream().anyMatch(set -> set.has(response.node())));
     }
 
     /// Whether the node's data directory still has all WAL that it ever had. Only replayed WAL counts against a former
@@ -56,7 +61,7 @@ public record WalHolders(Situation situation, Phase.Freezing freezing, FreezeAns
 
     /// Whether the furthest response has every commit that was acknowledged with synchronous replication.
     public CommitProof proof() {
-        Set<NodeId> intact = answers.all().stream()
+        Set<NodeId> intact = sources()
                 .filter(response ->
                         isIntact(response) && (response.resumes() || !situation.isImpersonated(response.node())))
                 .map(Candidate::node)
