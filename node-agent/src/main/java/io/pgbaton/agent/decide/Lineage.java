@@ -121,15 +121,14 @@ public record Lineage(
                 && theirs.ends().entrySet().containsAll(ours.ends().entrySet());
     }
 
-    /// The view lacks the timelines of crashed promotions and of provisional terms that it never adopted, but the next
-    /// primary may have streamed them. This server may have followed to a later timeline.
+    /// The view may lack an ancestor of the primary's timeline, as after a crashed promotion, or record another one
+    /// with its ID, as after a registration. This server may have followed to a later timeline.
     private boolean mayBeInherited(
             Timeline local, List<ClusterView.Opened> known, TimelineHistory ours, TimelineHistory theirs) {
         Lsn theirEnd = theirs.ends().get(local);
         boolean followed =
                 isPrefix(ours, theirs) && !(records(opened, ours.current()) && records(known, ours.current()));
         return (local.equals(ours.current()) || followed)
-                && !records(known, local)
                 && ours.beginOf(local).equals(theirs.beginOf(local))
                 && ours.beginOf(local)
                         .filter(begin -> theirEnd != null && theirEnd.compareTo(begin) > 0)

@@ -52,9 +52,17 @@ class LineageTest {
 
     @Test
     void r4SameNumberFromAnotherTermIsDifferentTimeline() {
-        assertThat(kinship(promoted(2, 5), opened(2, 6))).isEqualTo(other(2, 5));
+        TimelineHistory same = history(2, "0/5000000");
+        assertThat(promoted(2, 5).compare(List.of(opened(2, 6)), same, same, true))
+                .isEqualTo(other(2, 5));
         assertThat(promoted(2, 5).isInDoubt(List.of(opened(2, 6)), Optional.empty()))
                 .isTrue();
+    }
+
+    @Test
+    void r4OnlyWalCanShowThatAnAncestorOfThePrimaryIsShared() {
+        assertThat(kinship(promoted(2, 5), opened(2, 6)))
+                .isEqualTo(new Lineage.Comparison.Undetermined(opened(2, 5), true));
     }
 
     @Test
