@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import java.io.ByteArrayOutputStream;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,14 +23,20 @@ class WalFilesTest {
     private static final short FORMAT = (short) 0xD110;
     private static final Lsn FROM = new Lsn(PAGE + 100);
 
-    @TempDir
+    private DataDirectory data;
     private Path directory;
+
+    @BeforeEach
+    void createWalDirectory(@TempDir Path path) throws IOException {
+        data = new DataDirectory(path);
+        directory = Files.createDirectory(data.wal());
+    }
 
     /// Everything in `pg_wal` is replayed, so only pages of this server's WAL may be written there.
     @Test
     void acceptsOnlyPagesWithMatchingAddressAndMagic() throws IOException {
         Files.write(directory.resolve("000000010000000000000000"), pages(0, 4, FORMAT));
-        WalFiles files = WalFiles.of(directory, new Timeline(1));
+        WalFiles files = WalFiles.of(data, new Timeline(1));
 
         assertThatCode(() -> files.check(tail(pages(1, 2, FORMAT)), FROM)).doesNotThrowAnyException();
         assertThatThrownBy(() -> files.check(tail(pages(4, 2, FORMAT)), FROM))
@@ -68,7 +76,7 @@ class WalFilesTest {
 
     private WalFiles switchedSegment() throws IOException {
         Files.write(directory.resolve("000000010000000000000000"), padded(pages(0, 2, FORMAT)));
-        return WalFiles.of(directory, new Timeline(1));
+        return WalFiles.of(data, new Timeline(1));
     }
 
     private static byte[] padded(byte[] pages) {
