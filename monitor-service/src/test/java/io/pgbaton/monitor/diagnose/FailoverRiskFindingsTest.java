@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Defect;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.ServerState;
@@ -189,6 +191,38 @@ class FailoverRiskFindingsTest {
         assertThat(findings(healthy.with(failing, NOW)))
                 .containsExactly(
                         "pooler_not_controlled: n2 cannot control its PgBouncer: database app is still paused.");
+    }
+
+    @Test
+    void reportsClientThatUsesNameOfStandbyThatIsDown() {
+        Instant later = NOW.plusSeconds(60);
+        Fitness fitness = new Fitness(
+                List.of(
+                        Defect.of(Defect.FOREIGN_SENDER, Defect.Impact.WARNING, "shares its name", "rename the client")
+                                .at(N2.id()),
+                        Defect.of("login", Defect.Impact.WARNING, "rejects n1", "start it")
+                                .at(N2.id())),
+                Map.of(),
+                List.of());
+        NodeDescribed base = N1.described(slots(), later);
+        NodeDescribed described = new NodeDescribed(
+                N1.cluster(),
+                N1.id(),
+                N1.boot(),
+                base.profile(),
+                base.readiness(),
+                null,
+                null,
+                later,
+                null,
+                null,
+                fitness);
+        MonitoredCluster cluster = healthy.with(N1.primary(2, 1_000), later).with(described, later);
+
+        assertThat(Diagnosis.allFindings(cluster.at(later)))
+                .filteredOn(found -> found.kind().name().equals("node_at_risk"))
+                .extracting(found -> found.sentence())
+                .containsExactly("n2 shares its name; rename the client.");
     }
 
     @Test

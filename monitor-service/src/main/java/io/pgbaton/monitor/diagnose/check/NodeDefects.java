@@ -3,14 +3,14 @@ package io.pgbaton.monitor.diagnose.check;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Defect;
-import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reports the defects of the shared fitness assessment: either the serious ones or the warnings.
-public record NodeDefects(FindingKind kind, boolean warnings) implements VitalsCheck {
+public record NodeDefects(FindingKind kind, boolean warnings) implements ClusterCheck {
 
     private static final String ADVICE =
             "The finding's details name the cause and the fix. `pgbaton cluster what-if` checks the nodes again. See `docs/operations/failover-readiness.md`.";
@@ -31,11 +31,23 @@ public record NodeDefects(FindingKind kind, boolean warnings) implements VitalsC
             true);
 
     @Override
-    public Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node, ServerVitals vitals) {
+    public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
+        return now.view().servers().stream().flatMap(member -> examine(now, member.node()));
+    }
+
+    @Override
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return node != null && now.vitals(node).isPresent();
+    }
+
+    private Stream<ClusterFinding> examine(ClusterSnapshot now, NodeId node) {
         Map<String, ClusterFinding> found = new LinkedHashMap<>();
         for (Defect defect : now.fitness().defects(node)) {
+            // Another client can use the name of a node that is down.
+            boolean current = canEvaluate(now, node) || defect.check().equals(Defect.FOREIGN_SENDER);
             // A primary that rejects clients is reported as degraded.
-            if (defect.isWarning() == warnings
+            if (current
+                    && defect.isWarning() == warnings
                     && !(defect.rejectsClients() && now.view().isPrimary(node))) {
                 found.putIfAbsent(
                         defect.check(),
