@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 /// Clones from backups taken with the real pgBackRest and Barman.
 @RealCluster
@@ -83,7 +82,7 @@ class RestoredCloneTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
+    @EnumSource(names = {"PGBACKREST", "BARMAN"})
     void reportsMissingBackupAndAllowsBaseBackupInstead(Tool tool, TestCluster cluster) throws Exception {
         TestNode primary = cluster.node(1);
         TestBackups backups = TestBackups.prepare(primary.server, tool);
@@ -101,7 +100,7 @@ class RestoredCloneTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Tool.class, mode = Mode.EXCLUDE, names = "PG_BASEBACKUP")
+    @EnumSource(names = {"PGBACKREST", "BARMAN"})
     void rejectsBackupOfAnotherCluster(Tool tool, KafkaBroker broker) throws Exception {
         try (TestCluster others = new TestCluster(broker);
                 TestCluster cluster = new TestCluster(broker)) {
