@@ -52,7 +52,7 @@ public final class WhileHalted {
         boolean recoverable =
                 quorum || halted.reason() == Reason.LAG_ABOVE_LIMIT || halted.reason() == Reason.LAG_UNKNOWN;
         boolean electable = recoverable
-                && (isBack(situation.primary(), lease.hasCertainlyEnded())
+                && (isPrimaryBack(lease)
                         || isLastWriterBack()
                         || isMissingNodeStarting()
                         || AgentReplacement.isPrimaryReplaced(situation)
@@ -102,7 +102,8 @@ public final class WhileHalted {
         NodeId last = situation.lastWriter();
         return last != null
                 && !situation.view().isPrimary(last)
-                && isBack(last, FreezeAnswers.wasPrimary(situation, situation.of(last)));
+                && FreezeAnswers.wasPrimary(situation, situation.of(last))
+                && isBackAsStandby(last);
     }
 
     /// Whether a standby that had not responded is up and within the lag limit. This requires a known position of
@@ -158,22 +159,31 @@ public final class WhileHalted {
                         .isPresent();
     }
 
-    /// Whether a former primary has reported since the halt, and is either still writable, or runs without a lease as
-    /// a standby with all of its WAL.
-    private boolean isBack(NodeId node, boolean leaseEnded) {
+    /// A primary that is back as a standby may have missed the election, and releases its term only in the next one.
+    private boolean isPrimaryBack(LeaseStatus lease) {
+        boolean writable = sinceHalt(situation.primary())
+                .filter(last -> last.condition() == NodeCondition.WRITABLE)
+                .isPresent();
+        return writable ? !lease.hasCertainlyEnded() : isBackAsStandby(situation.primary());
+    }
+
+    /// Whether a former primary runs as a standby with all of its WAL, and the last election lacked its response.
+    private boolean isBackAsStandby(NodeId node) {
+        return !wasEvaluated(node)
+                && sinceHalt(node)
+                        .map(LastHeartbeat::heartbeat)
+                        .filter(heartbeat -> heartbeat.servesAs(Role.STANDBY) && !isRestored(heartbeat))
+                        .isPresent();
+    }
+
+    /// Returns the node's last heartbeat, if it was read after the halt and its condition has settled.
+    private Optional<LastHeartbeat> sinceHalt(NodeId node) {
         return situation
                 .of(node)
                 .lastHeartbeat()
                 .filter(last -> last.at().compareTo(situation.state().memory().phaseSince()) > 0)
                 .filter(last -> last.lasted(situation.moment()).compareTo(SETTLE_TIME) >= 0)
-                .filter(_ -> situation.isReporting(node) && !situation.of(node).isDuplicate(situation.moment()))
-                .filter(last -> last.condition() == NodeCondition.WRITABLE
-                        ? !leaseEnded && situation.view().isPrimary(node)
-                        : leaseEnded
-                                && last.heartbeat().servesAs(Role.STANDBY)
-                                && !wasEvaluated(node)
-                                && !isRestored(last.heartbeat()))
-                .isPresent();
+                .filter(_ -> situation.isReporting(node) && !situation.of(node).isDuplicate(situation.moment()));
     }
 
     private boolean isRestored(Heartbeat heartbeat) {

@@ -19,6 +19,8 @@ import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailoverTest {
 
@@ -234,8 +236,10 @@ class FailoverTest {
                 .isTrue();
     }
 
-    @Test
-    void haltedClusterResumesWhenOldPrimaryReturns() {
+    /// A node that missed the election may release its term only when it reads the next freeze.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void haltedClusterResumesWhenOldPrimaryReturns(boolean released) {
         world.get(1).lsn += 5000;
         world.run(SOON);
         world.get(1).silent = true;
@@ -243,6 +247,10 @@ class FailoverTest {
                 .isTrue();
         world.run(LATER);
         world.get(1).crash();
+        if (!released) {
+            world.get(1).term = Term.NONE;
+            world.get(1).fenced = Term.NONE;
+        }
         world.get(1).startAsStandby();
         world.get(1).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(1), Duration.ofSeconds(10)))
