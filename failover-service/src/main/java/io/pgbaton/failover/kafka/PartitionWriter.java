@@ -17,6 +17,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -280,7 +281,12 @@ final class PartitionWriter implements AutoCloseable {
 
     private void closeProducer() {
         if (producer != null) {
-            producer.producer().close(Duration.ofSeconds(1));
+            try {
+                producer.producer().close(Duration.ofSeconds(1));
+            } catch (InterruptException _) {
+                // the service is stopping; the producer has then closed without waiting
+                Thread.currentThread().interrupt();
+            }
             producer = null;
         }
     }
