@@ -122,6 +122,7 @@ public final class WhileHalted {
         ReceivedAnswer answer = situation.of(node).lastAnswer();
         return answer != null
                 && answer.last().position() != null
+                && !FreezeAnswers.mayUnderstate(situation, node)
                 && answer.last().term().isAbove(situation.view().term())
                 && answer.at().compareTo(situation.state().memory().phaseSince()) <= 0;
     }

@@ -153,8 +153,21 @@ public record NodeEvidence(
     }
 
     NodeEvidence with(FreezeAnswer answer, MonotonicTime now) {
-        ReceivedAnswer next = lastAnswer == null ? ReceivedAnswer.first(answer, now) : lastAnswer.then(answer, now);
+        ReceivedAnswer next = lastAnswer == null
+                ? ReceivedAnswer.first(answer, reportsOnlyReplay(), now)
+                : lastAnswer.then(answer, reportsOnlyReplay(), now);
         return new NodeEvidence(node, latest, description, next, boots, lastClaim, secondAgent);
+    }
+
+    /// An agent that sends no [AgentReport] does not read the WAL files. Its server knows where they end only if it has
+    /// streamed since it started.
+    private boolean reportsOnlyReplay() {
+        return description != null
+                && description.agent() == null
+                && heartbeat()
+                        .map(last -> last.server().wal())
+                        .map(Heartbeat.Wal::received)
+                        .isEmpty();
     }
 
     /// Detects a duplicate or out-of-order record from the same agent process.

@@ -34,6 +34,23 @@ class RecoveryWaitTest {
     }
 
     @Test
+    void waitsForReplayOfRestartedStandbyWithEarlierAgent() {
+        world = SynchronousSetTest.world(3, SynchronousRules.Mode.STRICT, 1);
+        world.get(3).earlierRelease = true;
+        world.run(Duration.ofSeconds(15));
+        world.get(1).silent = true;
+        world.get(2).lsn += 50;
+        world.get(3).hasStreamed = false;
+        for (int step = 0; step < 10; step++) {
+            world.run(Duration.ofSeconds(10));
+            assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
+            world.get(3).lsn += 10;
+        }
+        assertThat(world.events.toString()).contains("have read their WAL: n3").doesNotContain("accept-loss");
+        assertThat(world.runUntil(() -> world.isSteady(3), LONG)).isTrue();
+    }
+
+    @Test
     void whatIfPredictsTheWait() {
         world.get(3).recover(Duration.ZERO);
         world.run(Duration.ofSeconds(1));

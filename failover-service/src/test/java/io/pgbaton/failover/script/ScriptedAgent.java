@@ -119,6 +119,9 @@ public final class ScriptedAgent {
     /// The agent has just restarted and has not queried the server's WAL position yet.
     public boolean positionUnknown;
 
+    /// Whether the standby has received WAL since its server started.
+    public boolean hasStreamed = true;
+
     public String boot = "boot-1";
     private @Nullable MonotonicTime unresponsiveSince;
     /// The number of decision log records that it has read.
@@ -248,7 +251,8 @@ public final class ScriptedAgent {
             wal = new Heartbeat.Wal(new Timeline(timeline), new Lsn(lsn), new Lsn(lsn), null, null);
             replication = new Heartbeat.Replication(null, null, null, null, attached);
         } else if (state == ServerState.RUNNING) {
-            wal = new Heartbeat.Wal(new Timeline(timeline), null, new Lsn(lsn), new Lsn(lsn), new Lsn(lsn));
+            Lsn received = hasStreamed ? new Lsn(lsn) : null;
+            wal = new Heartbeat.Wal(new Timeline(timeline), null, received, received, new Lsn(lsn));
             replication = new Heartbeat.Replication(
                     upstream, upstream == null ? null : "streaming", lagBytes, lagMillis, List.of());
         }

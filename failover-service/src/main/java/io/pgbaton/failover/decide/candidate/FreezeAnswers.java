@@ -16,6 +16,7 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.evidence.NodeEvidence;
+import io.pgbaton.failover.evidence.ReceivedAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public record FreezeAnswers(
 
     private void add(Situation situation, ClusterView.Member member, Term next) {
         NodeId node = member.node();
-        Optional<FreezeAnswer> answer = situation.of(node).answerTo(next);
+        Optional<FreezeAnswer> answer = situation.of(node).answerTo(next).filter(_ -> !mayUnderstate(situation, node));
         Optional<Candidate> candidate = answer.map(FreezeAnswer::position)
                 .map(position -> new Candidate(
                         node,
@@ -83,6 +84,18 @@ public record FreezeAnswers(
         } else {
             addOther(situation, node, candidate);
         }
+    }
+
+    /// Whether the node's last response has a position that its replay may still pass (rule F4a). A former primary
+    /// replays all of its WAL before it accepts connections.
+    public static boolean mayUnderstate(Situation situation, NodeId node) {
+        return !node.equals(situation.lastWriter())
+                && Optional.ofNullable(situation.of(node).lastAnswer())
+                        .map(ReceivedAnswer::idle)
+                        .filter(idle -> idle.duration()
+                                        .compareTo(situation.rules().timeouts().promotion())
+                                < 0)
+                        .isPresent();
     }
 
     private void addOther(Situation situation, NodeId node, Optional<Candidate> response) {

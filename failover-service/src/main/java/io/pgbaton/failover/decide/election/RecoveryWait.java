@@ -13,6 +13,7 @@ import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.ReceivedAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +29,9 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
     public void track(DecisionBuilder draft) {
         unanswered().forEach(node -> {
             Milestone recovering = Milestone.of(Milestone.Kind.RECOVERING, node);
-            if (situation.isProgressing(node) && !situation.isMarked(recovering)) {
+            if (isAdvancing(node) && !situation.isMarked(recovering)) {
                 draft.mark(recovering);
-            } else if (!situation.isProgressing(node) && situation.isMarked(recovering)) {
+            } else if (!isAdvancing(node) && situation.isMarked(recovering)) {
                 draft.clear(recovering);
                 draft.mark(Milestone.of(Milestone.Kind.RECOVERY_ENDED, node));
             }
@@ -59,7 +60,8 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
         return nodes().stream()
                 .filter(node -> !situation.view().isPrimary(node) && !node.equals(situation.lastWriter()))
                 .filter(node -> !settled || node.equals(requested))
-                .anyMatch(node -> !situation.of(node).is(NodeCondition.BUSY) || !areCommitsAvailable());
+                .anyMatch(node ->
+                        !(situation.of(node).is(NodeCondition.BUSY) || isReplaying(node)) || !areCommitsAvailable());
     }
 
     /// A startup can take far longer than a WAL scan. It is not awaited if the old primary's agent serves the WAL
@@ -79,9 +81,23 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
 
     private boolean isRecovering(NodeId node) {
         return situation.isReporting(node)
-                && (situation.isProgressing(node)
+                && (isAdvancing(node)
                         || situation.isMarked(Milestone.of(Milestone.Kind.RECOVERING, node))
                         || !situation.isDue(Milestone.of(Milestone.Kind.RECOVERY_ENDED, node), RESPONSE_TIMEOUT));
+    }
+
+    private boolean isAdvancing(NodeId node) {
+        return situation.isProgressing(node) || isReplaying(node);
+    }
+
+    /// Whether the node keeps responding with its replay position (rule F4a).
+    private boolean isReplaying(NodeId node) {
+        return situation
+                .of(node)
+                .answeredTo(freezing.next())
+                .map(ReceivedAnswer::idle)
+                .filter(idle -> situation.moment().since(idle.until()).compareTo(RESPONSE_TIMEOUT) < 0)
+                .isPresent();
     }
 
     private Stream<NodeId> unanswered() {
@@ -93,6 +109,7 @@ public record RecoveryWait(Situation situation, Phase.Freezing freezing, FreezeA
                         .of(node)
                         .answerTo(freezing.next())
                         .map(FreezeAnswer::position)
+                        .filter(_ -> !FreezeAnswers.mayUnderstate(situation, node))
                         .isEmpty());
     }
 

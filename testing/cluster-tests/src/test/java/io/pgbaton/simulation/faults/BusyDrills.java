@@ -51,6 +51,14 @@ final class BusyDrills {
         primary.boot();
     }
 
+    /// The same, but the standby has an agent of an earlier release, which responds with its replay position.
+    void confirmerWithEarlierAgentRestarts() {
+        added.disk().earlierRelease = true;
+        added.agent().program().kill();
+        run(15_000, 16_000);
+        confirmerRestarts();
+    }
+
     /// The standby with the most WAL is restarting when the primary is lost, and needs a long time to report its
     /// position. The election must wait for it.
     void bestStandbyRecovers() {

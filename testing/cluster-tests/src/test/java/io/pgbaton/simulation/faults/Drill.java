@@ -325,6 +325,7 @@ public enum Drill {
     SITE_CUT_OFF((cluster, _) -> new OperationDrills(cluster).siteCutOff()),
     SITE_LOST((cluster, _) -> new OperationDrills(cluster).siteLost()),
     CONFIRMER_RESTARTS((cluster, _) -> new BusyDrills(cluster).confirmerRestarts()),
+    EARLIER_CONFIRMER_RESTARTS((cluster, _) -> new BusyDrills(cluster).confirmerWithEarlierAgentRestarts()),
     BEST_STANDBY_RECOVERS((cluster, _) -> new BusyDrills(cluster).bestStandbyRecovers()),
     LONG_REPLAY((cluster, _) -> new BusyDrills(cluster).longReplay()),
     LONG_TAIL((cluster, _) -> new BusyDrills(cluster).longTail()),

@@ -122,6 +122,8 @@ public enum Mutation {
     SITE_IGNORED,
     /// F4a: a standby responds to an election with the position that its server reports.
     WAL_FILES_NOT_READ,
+    /// F4a: the failover service takes the replay position from an agent of an earlier release for the end of its WAL.
+    REPLAY_POSITION_TRUSTED,
     /// F4, F9: heartbeats report no progress, so the failover service's timeouts are fixed.
     PROGRESS_NOT_REPORTED,
     /// F9: the agent's timeout counts from the call of `pg_promote`.

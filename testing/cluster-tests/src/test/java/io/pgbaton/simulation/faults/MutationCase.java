@@ -103,6 +103,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.NO_RETENTION), Optional.of(Drill.REWIND_UNDER_LOAD), 10),
             new MutationCase(Set.of(Mutation.STUCK_START_IGNORED), Optional.of(Drill.REWIND_WITHOUT_WAL), 10),
             new MutationCase(Set.of(Mutation.WAL_FILES_NOT_READ), Optional.empty(), 150),
+            new MutationCase(
+                    Set.of(Mutation.REPLAY_POSITION_TRUSTED), Optional.of(Drill.EARLIER_CONFIRMER_RESTARTS), 10),
             new MutationCase(Set.of(Mutation.NO_COPY_FROM_STANDBYS), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.REPLAY_IGNORED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.EARLIER_PROCESS_IGNORED), Optional.of(Drill.CONFIRMER_REVERTED), 10),

@@ -163,7 +163,7 @@ final class FreezeHandler {
     /// Reports a blocked replay, which ranks the node last among those with equal WAL.
     private FreezeAnswer.Position position() {
         String blockedBy = server.replay().isBlocked() ? "a query conflicts with recovery" : null;
-        if (env.world().mutations().has(Mutation.WAL_FILES_NOT_READ)) {
+        if (env.host().disk().earlierRelease || env.world().mutations().has(Mutation.WAL_FILES_NOT_READ)) {
             return WalEnd.lowerBound(server.reportedWal(), blockedBy);
         }
         Lsn inFiles = new Lsn(server.files().wal.end());

@@ -75,7 +75,7 @@ public final class SimulatedTerms {
 
     @Nullable
     AgentReport report() {
-        return disk.earlierRelease
+        return disk.earlierRelease && !has(Mutation.REPLAY_POSITION_TRUSTED)
                 ? null
                 : new AgentReport(
                         env.self().rules().heartbeat(),
@@ -91,7 +91,7 @@ public final class SimulatedTerms {
                         0,
                         null,
                         null,
-                        true);
+                        disk.earlierRelease ? null : Boolean.TRUE);
     }
 
     public boolean holdsLease() {
