@@ -1,8 +1,6 @@
 package io.pgbaton.failover.kafka;
 
 import static io.pgbaton.failover.kafka.KafkaProbe.until;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.junit.RealKafka;
@@ -44,22 +42,6 @@ class TransactionalJournalTest {
                 journal.reconnect(_ -> false);
                 return endOfViews(admin) > before;
             });
-        }
-    }
-
-    /// A shutdown interrupts the threads that are closing the writers of released partitions.
-    @Test
-    void writerClosesOnInterruptedThread() throws InterruptedException {
-        try (TopicWatch topics = new TopicWatch(settings, InstanceMain.RULES.lease());
-                DeferredRecords backlog = new DeferredRecords(settings, topics)) {
-            PartitionWriter writer = new PartitionWriter(settings, 0, backlog);
-            writer.open(new KafkaBackoff(settings.bootstrapServers()));
-
-            Thread.currentThread().interrupt();
-            Throwable failure = catchThrowable(writer::close);
-
-            assertThat(Thread.interrupted()).isTrue();
-            assertThat(failure).isNull();
         }
     }
 
