@@ -1,9 +1,10 @@
 package io.pgbaton.fleet.bench;
 
 import io.pgbaton.fleet.FleetException;
+import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.ProcessId;
+import io.pgbaton.fleet.process.ProcessActivity;
 import io.pgbaton.fleet.process.ProcessUsage;
 import io.pgbaton.fleet.run.Fleet;
 import java.time.Duration;
@@ -17,9 +18,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "agent",
-        description = "Measures the resident memory and CPU usage of each agent.",
+        description = "Measures the memory, CPU usage, wakeups, reads and SQL statements of each idle agent.",
         mixinStandardHelpOptions = true)
 final class AgentBench implements Runnable {
+
+    /// Only the agent uses an idle server, and each of its statements is a transaction.
+    private static final String TRANSACTIONS = "SELECT sum(xact_commit + xact_rollback) FROM pg_stat_database";
 
     @Mixin
     private BenchSetup bench = new BenchSetup();
@@ -38,35 +42,46 @@ final class AgentBench implements Runnable {
         bench.measure(this::measure);
     }
 
+    private record Sample(ProcessUsage usage, ProcessActivity activity, long statements) {}
+
     private List<Measurement> measure(Fleet fleet) {
-        Map<String, ProcessId> agents = new LinkedHashMap<>();
-        for (NodePlan node : fleet.plan().nodes()) {
-            fleet.host(node).agent().ifPresent(agent -> agents.put(node.label(), agent));
-        }
         Deadline.in(Duration.ofSeconds(settle)).await(() -> false);
-        Map<String, ProcessUsage> before = usages(agents);
+        Map<String, Sample> before = samples(fleet);
         long begin = System.nanoTime();
         // Wait for the measurement period to elapse.
         Deadline.in(Duration.ofSeconds(seconds)).await(() -> false);
-        double elapsedSeconds = (System.nanoTime() - begin) / 1e9;
-        Map<String, ProcessUsage> after = usages(agents);
+        double elapsed = (System.nanoTime() - begin) / 1e9;
         List<Measurement> measurements = new ArrayList<>();
-        after.forEach((label, usage) -> {
-            double busy = usage.cpuSeconds() - before.getOrDefault(label, usage).cpuSeconds();
-            measurements.add(
-                    new Measurement("agent of " + label + ": resident", usage.residentMib(), "MiB", "under 110"));
-            measurements.add(
-                    new Measurement("agent of " + label + ": CPU", 100 * busy / elapsedSeconds, "%", "under 2"));
+        samples(fleet).forEach((label, last) -> {
+            Sample first = before.getOrDefault(label, last);
+            String agent = "agent of " + label + ": ";
+            double busy = last.usage().cpuSeconds() - first.usage().cpuSeconds();
+            long wakeups = last.activity().wakeups() - first.activity().wakeups();
+            long reads = last.activity().reads() - first.activity().reads();
+            measurements.addAll(List.of(
+                    new Measurement(agent + "resident", last.usage().residentMib(), "MiB", "under 110"),
+                    new Measurement(agent + "CPU", 100 * busy / elapsed, "%", "under 2"),
+                    new Measurement(
+                            agent + "threads, with the JVM's", last.activity().threads(), "", ""),
+                    new Measurement(agent + "wakeups", wakeups / elapsed, "/s", ""),
+                    new Measurement(agent + "reads", reads / elapsed, "/s", ""),
+                    new Measurement(agent + "SQL", (last.statements() - first.statements()) / elapsed, "/s", "")));
         });
         return measurements;
     }
 
-    private static Map<String, ProcessUsage> usages(Map<String, ProcessId> agents) {
-        if (agents.isEmpty()) {
+    private static Map<String, Sample> samples(Fleet fleet) {
+        Map<String, Sample> samples = new LinkedHashMap<>();
+        for (NodePlan node : fleet.plan().nodes()) {
+            fleet.host(node).agent().ifPresent(agent -> {
+                long statements = Long.parseLong(
+                        new PgbenchDatabase(fleet).query(node, TRANSACTIONS).getFirst());
+                samples.put(node.label(), new Sample(ProcessUsage.of(agent), ProcessActivity.of(agent), statements));
+            });
+        }
+        if (samples.isEmpty()) {
             throw new FleetException("No agent is running");
         }
-        Map<String, ProcessUsage> usages = new LinkedHashMap<>();
-        agents.forEach((label, agent) -> usages.put(label, ProcessUsage.of(agent)));
-        return usages;
+        return samples;
     }
 }
