@@ -1,7 +1,7 @@
 package io.pgbaton.agent.control;
 
 import io.pgbaton.agent.decide.Move;
-import io.pgbaton.agent.decide.RepairPolicy;
+import io.pgbaton.agent.decide.RecoveryFailure;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.UnloggedRelations;
@@ -128,7 +128,9 @@ final class MoveMessages {
 
     /// Returns whether an event was emitted.
     private boolean emitOnce(Move move, String reason) {
-        String advice = move instanceof Move.Start ? ". " + RepairPolicy.START_ADVICE : "";
+        String advice = move instanceof Move.Start || reason.startsWith("pg_ctl start")
+                ? ". " + RecoveryFailure.advice(reason)
+                : "";
         Optional<EventKind> event = eventOf(move).filter(_ -> backoff.isNewCause(move, reason));
         event.ifPresent(
                 kind -> events.emit(kind, Events.Content.failed("Failed to " + action(move) + ": " + reason + advice)));

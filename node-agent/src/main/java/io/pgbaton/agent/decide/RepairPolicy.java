@@ -7,11 +7,6 @@ public final class RepairPolicy {
     /// The last resort for a standby, as a clause for messages.
     public static final String REINIT_ADVICE = "run `pgbaton node reinit` to replace this node's data with a new copy";
 
-    /// The advice for a server that keeps failing to start.
-    public static final String START_ADVICE =
-            "The agent retries until the cause is fixed. If the data is damaged and another node is primary, "
-                    + REINIT_ADVICE;
-
     /// The delays between unsuccessful base backups. The agent stops cloning when they are used up.
     private static final long[] BACKOFF_MILLIS = {0, 10_000, 60_000, 600_000};
 

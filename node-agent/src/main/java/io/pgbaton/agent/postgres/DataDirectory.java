@@ -135,6 +135,17 @@ public final class DataDirectory {
         }
     }
 
+    /// Whether `pg_control` is missing or empty. False during a restore, which writes that file last, and after
+    /// `pg_upgrade --link`, which renames it.
+    public boolean hasNoControlFile() {
+        Path control = path.resolve("global/pg_control");
+        return Files.isDirectory(path.resolve("global"))
+                && (Files.notExists(control)
+                        || (Files.isReadable(control) && control.toFile().length() == 0))
+                && Stream.of("backup_label", "backup.manifest", "global/pg_control.old")
+                        .allMatch(name -> Files.notExists(path.resolve(name)));
+    }
+
     /// Returns the highest timeline in the history files and the control file, which a starting server follows.
     /// Empty if neither can be read.
     public Optional<Timeline> highestTimeline() {

@@ -33,6 +33,8 @@ public final class LocalPostgres implements Postgres {
     private final ServerStarter starter;
     private final LocalSessions localSessions;
     private String raisedOptions = "";
+    /// The log of the last start.
+    private ServerLog log;
 
     public LocalPostgres(
             AgentConfig config,
@@ -45,6 +47,9 @@ public final class LocalPostgres implements Postgres {
         this.processes = processes;
         this.programs = programs;
         this.starter = starter;
+        this.log = new ServerLog(
+                config.local().stateDirectory().resolve("postgresql.log"),
+                ShellWords.split(config.server().ctlOptions()));
         this.localSessions = new LocalSessions(config.node().conninfo(), processes, Sessions.of(config));
     }
 
@@ -76,10 +81,19 @@ public final class LocalPostgres implements Postgres {
                 directory.ensureStandbySignal();
             }
             new TimelinePlaceholders(directory).removeUnused();
-            new StaleLockFiles(directory).clearReusedPid();
+            StaleLockFiles locks = new StaleLockFiles(directory);
+            locks.repair();
+            Outcome outcome = startWithMinimums(timeout);
+            while (!outcome.done() && locks.repairNamedIn(outcome.message())) {
+                outcome = startWithMinimums(timeout);
+            }
+            return outcome;
         } catch (IOException e) {
             return Outcome.failed("cannot write to the data directory: " + FileErrors.describe(e));
         }
+    }
+
+    private Outcome startWithMinimums(Duration timeout) {
         // The primary may have lowered its settings since the last start.
         raisedOptions = raisedOptions.isEmpty() ? "" : minimums().options();
         Outcome first = startWith(raisedOptions, timeout);
@@ -114,7 +128,7 @@ public final class LocalPostgres implements Postgres {
     }
 
     private Outcome startWith(String options, Duration timeout) {
-        ServerLog log = serverLog();
+        log = log.fromNow(directory.path());
         String seconds = Long.toString(Math.max(1, timeout.toSeconds()));
         List<String> command = new ArrayList<>(List.of("pg_ctl", "start", "-w", "-t", seconds));
         command.addAll(List.of(
@@ -279,12 +293,6 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public Optional<String> recoveryError() {
-        return serverLog().recoveryError(directory.path());
-    }
-
-    private ServerLog serverLog() {
-        return new ServerLog(
-                config.local().stateDirectory().resolve("postgresql.log"),
-                ShellWords.split(config.server().ctlOptions()));
+        return log.recoveryError(directory.path());
     }
 }

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +18,9 @@ import java.util.stream.Stream;
 
 /// Finds startup errors in the server log. That is the file passed to `pg_ctl`, unless the configured options name
 /// another file or the logging collector is enabled.
-record ServerLog(Path defaultFile, List<String> ctlOptions) {
+///
+/// @param earlier the size of each file before the start in question
+record ServerLog(Path defaultFile, List<String> ctlOptions, Map<Path, Long> earlier) {
 
     private static final String COLLECTOR_NOTICE = "Future log output will appear in directory \"";
     private static final int TAIL_BYTES = 16_384;
@@ -29,8 +33,25 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
 
     private static final Pattern FATAL_LINE = Pattern.compile("(?:FATAL|PANIC): +(.*)");
 
+    /// An error from before logging is set up.
+    private static final Pattern EARLY_ERROR = Pattern.compile("(?m)^postgres: (.*(?:\\n(?:Expected|but) .*)*)");
+    /// The cause of "configuration file contains errors". The token could be part of a password.
+    private static final Pattern BAD_SETTING =
+            Pattern.compile("(?m)LOG: +((?:syntax error|unrecognized|invalid value).*?)(?:, near token.*)?$");
     /// The prefix of errors sent to clients while the server is not accepting connections.
     private static final String CLIENT_REJECTION = "the database system is";
+
+    ServerLog(Path defaultFile, List<String> ctlOptions) {
+        this(defaultFile, ctlOptions, Map.of());
+    }
+
+    /// Returns a log that has only what is written after this call.
+    ServerLog fromNow(Path dataDirectory) {
+        Map<Path, Long> sizes = new HashMap<>();
+        Stream.of(logFile(), new ServerLog(defaultFile, ctlOptions).currentFile(dataDirectory))
+                .forEach(file -> sizes.put(file, file.toFile().length()));
+        return new ServerLog(defaultFile, ctlOptions, sizes);
+    }
 
     /// Describes where the server log is, for messages.
     String location(Path dataDirectory) {
@@ -42,34 +63,51 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
     /// Returns the fatal error of the most recent start: that of the startup process if it failed, otherwise the
     /// last one. Empty if there is none. The message must be in English (see [EnglishLogRetry]).
     Optional<String> startupError(Path dataDirectory) {
-        String text = tail(collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::logFile));
-        Matcher beginning = STARTUP_LINE.matcher(text);
-        int from = beginning.results().mapToInt(found -> found.start()).max().orElse(0);
-        List<String> lines = text.substring(from)
-                .lines()
+        String text = lastStart(dataDirectory);
+        List<String> lines = text.lines()
                 .filter(line -> FATAL_LINE.matcher(line).find() && !line.contains(CLIENT_REJECTION))
                 .toList();
         Matcher recovery = RECOVERY_ENDED.matcher(text);
-        Pattern process = recovery.find(from) ? Pattern.compile("\\b" + recovery.group(1) + "\\b") : STARTUP_LINE;
+        Pattern process = recovery.find() ? Pattern.compile("\\b" + recovery.group(1) + "\\b") : STARTUP_LINE;
         return lines.stream()
                 .filter(line -> process.matcher(line).find())
                 .findFirst()
                 .or(() -> lines.stream().reduce((_, last) -> last))
                 .map(FATAL_LINE::matcher)
                 .filter(Matcher::find)
-                .map(matcher -> matcher.group(1).strip());
+                .map(matcher -> matcher.group(1).strip())
+                .map(error -> error
+                        + first(BAD_SETTING, text)
+                                .filter(_ -> error.endsWith("contains errors"))
+                                .map(": "::concat)
+                                .orElse(""))
+                .or(() -> first(EARLY_ERROR, text)
+                        .map(error -> error.replace("\nE", ". E").replace('\n', ' ')));
+    }
+
+    private static Optional<String> first(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(found -> found.group(1)).findFirst();
     }
 
     /// Like [#startupError], but only if the startup process of the most recent start has failed.
     Optional<String> recoveryError(Path dataDirectory) {
-        String text = tail(collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::logFile));
-        int from = STARTUP_LINE
+        return RECOVERY_FAILED.matcher(lastStart(dataDirectory)).find()
+                ? startupError(dataDirectory)
+                : Optional.empty();
+    }
+
+    private String lastStart(Path dataDirectory) {
+        String text = tail(currentFile(dataDirectory));
+        return text.substring(STARTUP_LINE
                 .matcher(text)
                 .results()
                 .mapToInt(found -> found.start())
                 .max()
-                .orElse(0);
-        return RECOVERY_FAILED.matcher(text).find(from) ? startupError(dataDirectory) : Optional.empty();
+                .orElse(0));
+    }
+
+    private Path currentFile(Path dataDirectory) {
+        return collector(dataDirectory).flatMap(ServerLog::newest).orElseGet(this::logFile);
     }
 
     /// Returns the logging collector's directory, if the collector is enabled.
@@ -107,9 +145,10 @@ record ServerLog(Path defaultFile, List<String> ctlOptions) {
     }
 
     /// Reads only the end of the file, which can be larger than the agent's heap.
-    private static String tail(Path file) {
+    private String tail(Path file) {
         try (FileChannel log = FileChannel.open(file)) {
-            log.position(Math.max(0, log.size() - TAIL_BYTES));
+            long known = earlier.getOrDefault(file, 0L);
+            log.position(Math.max(known <= log.size() ? known : 0, log.size() - TAIL_BYTES));
             return new String(Channels.newInputStream(log).readNBytes(TAIL_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";

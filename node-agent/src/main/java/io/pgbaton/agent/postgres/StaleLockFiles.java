@@ -1,49 +1,56 @@
 package io.pgbaton.agent.postgres;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// After a power loss, another program can get the PID in the server's lock files. If it runs as the same user, as the
-/// agent's threads do, PostgreSQL refuses to start for as long as that program lives.
+/// Repairs the lock files that a power loss leaves. A file can be empty, or another program can have its PID. If that
+/// program runs as the same user, as the agent's threads do, PostgreSQL refuses to start for as long as it lives.
+///
+/// No process of the data directory may be running.
 record StaleLockFiles(DataDirectory directory) {
 
     /// Above the kernel's limit for PIDs.
     private static final String UNUSED_PID = Integer.toString(Integer.MAX_VALUE);
 
-    /// Replaces a reused PID. The files stay, so that PostgreSQL still checks whether its shared memory is in use.
-    void clearReusedPid() throws IOException {
+    private static final Pattern SOCKET_LOCK = Pattern.compile("lock file \"([^\"]*\\.s\\.PGSQL\\.\\d+\\.lock)\"");
+
+    /// Repairs `postmaster.pid` and the lock of the socket that it names.
+    void repair() throws IOException {
         DataDirectory.Postmaster recorded = directory.postmaster().orElse(null);
-        if (recorded == null || !isOtherProgram(recorded.pid())) {
-            return;
+        if (recorded != null) {
+            repair(Path.of(recorded.socketDirectory(), ".s.PGSQL." + recorded.port() + ".lock"));
         }
-        Path sockets = directory.path().resolve(recorded.socketDirectory());
-        replace(sockets.resolve(".s.PGSQL." + recorded.port() + ".lock"), recorded.pid());
-        replace(directory.path().resolve("postmaster.pid"), recorded.pid());
+        repair(Path.of("postmaster.pid"));
     }
 
-    private static void replace(Path file, long pid) throws IOException {
-        List<String> lines = new ArrayList<>(read(file));
-        if (!lines.isEmpty() && lines.getFirst().equals(Long.toString(pid))) {
-            lines.set(0, UNUSED_PID);
-            // The content only grows, so the file is not truncated. PostgreSQL also refuses an empty lock file.
-            Files.write(file, lines, StandardOpenOption.WRITE);
-        }
+    /// Repairs the lock of a socket that prevented a start, and returns whether it has changed.
+    boolean repairNamedIn(String error) throws IOException {
+        Matcher named = SOCKET_LOCK.matcher(error);
+        return named.find() && repair(Path.of(named.group(1)));
     }
 
-    private static boolean isOtherProgram(long pid) {
-        return read(Path.of("/proc", Long.toString(pid), "comm")).stream().anyMatch(name -> !name.startsWith("post"));
-    }
-
-    /// A missing or unreadable file has no lines, and is left to PostgreSQL.
-    private static List<String> read(Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (IOException _) {
-            return List.of();
+    private boolean repair(Path name) throws IOException {
+        Path file = directory.path().resolve(name);
+        if (!Files.isWritable(file)) {
+            return false;
         }
+        List<String> lines = new ArrayList<>(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
+        if (lines.isEmpty() || !lines.getFirst().matches("-?\\d{1,10}")) {
+            return Files.deleteIfExists(file);
+        }
+        String program = ProcessFiles.read(Long.parseLong(lines.getFirst()), "comm");
+        if (program.isEmpty() || program.startsWith("post")) {
+            return false;
+        }
+        // The file stays, so that PostgreSQL still checks whether its shared memory is in use.
+        lines.set(0, UNUSED_PID);
+        Files.write(file, lines, StandardCharsets.ISO_8859_1);
+        return true;
     }
 }

@@ -32,6 +32,9 @@ final class StandbyInspection {
         if (server.directory().hasNoWal()) {
             return Optional.of(new StandbyDiagnosis.Lost("no log", "the WAL of this server is missing"));
         }
+        if (server.directory().hasNoControlFile()) {
+            return Optional.of(new StandbyDiagnosis.Lost("no control file", "the file pg_control is missing or empty"));
+        }
         if (RecoveryFailure.isUnrecoverable(start.reason())) {
             return Optional.of(new StandbyDiagnosis.Lost(
                     "unusable", "this server cannot recover from its own WAL (" + start.reason() + ")"));

@@ -2,7 +2,6 @@ package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RecoveryFailure;
-import io.pgbaton.agent.decide.RepairPolicy;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
@@ -61,7 +60,7 @@ final class StandbyStart {
         failures = lastError.equals(Optional.of(error)) ? failures + 1 : 1;
         lastError = Optional.of(error);
         if (failures == REPORT_AFTER_FAILURES) {
-            String message = "Recovery keeps failing: " + error + ". " + RepairPolicy.START_ADVICE;
+            String message = "Recovery keeps failing: " + error + ". " + RecoveryFailure.advice(error);
             LOG.error("{}", message);
             cluster.events().emit(EventKind.NODE_REJOIN, Events.Content.failed(message));
         }

@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,32 @@ class ServerLogTest {
         assertThat(startupError(logFile)).isEmpty();
         Files.writeString(collected.resolve("postgresql-Fri.log"), "[7] FATAL:  could not load pg_hba.conf\n");
         assertThat(startupError(logFile)).contains("could not load pg_hba.conf");
+    }
+
+    @Test
+    void quotesOnlyTheErrorOfThisStart(@TempDir Path directory) throws IOException {
+        Path collected = Files.createDirectory(directory.resolve("log"));
+        Files.writeString(collected.resolve("old.log"), "[7] FATAL:  an old error\n");
+        String notice = "HINT:  Future log output will appear in directory \"" + collected + "\".\n";
+        Path file = Files.writeString(directory.resolve("server.log"), "[6] FATAL:  an older error\n" + notice);
+
+        assertThat(errorAfter(file, "")).isEmpty();
+        assertThat(errorAfter(file, notice)).isEmpty();
+        assertThat(errorAfter(file, "[8] FATAL:  lock file \"postmaster.pid\" is empty\n"))
+                .contains("lock file \"postmaster.pid\" is empty");
+        assertThat(errorAfter(file, "postgres: could not find the database system\nExpected it,\nbut it is gone\n"))
+                .contains("could not find the database system. Expected it, but it is gone");
+        assertThat(errorAfter(file, """
+                [9] LOG:  syntax error in file "a.conf" line 3, near token "secret"
+                [9] FATAL:  configuration file "a.conf" contains errors
+                """))
+                .contains("configuration file \"a.conf\" contains errors: syntax error in file \"a.conf\" line 3");
+    }
+
+    private static Optional<String> errorAfter(Path file, String output) throws IOException {
+        ServerLog log = new ServerLog(file, List.of()).fromNow(DATA);
+        Files.writeString(file, output, StandardOpenOption.APPEND);
+        return log.startupError(DATA);
     }
 
     @Test

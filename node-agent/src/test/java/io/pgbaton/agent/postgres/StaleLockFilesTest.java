@@ -26,7 +26,7 @@ class StaleLockFilesTest {
             Path pidFile = server.dataDirectory().resolve("postmaster.pid");
             String running = Files.readString(pidFile);
             DataDirectory directory = new DataDirectory(server.dataDirectory());
-            new StaleLockFiles(directory).clearReusedPid();
+            new StaleLockFiles(directory).repair();
             assertThat(pidFile).hasContent(running);
 
             Process other = new ProcessBuilder(
