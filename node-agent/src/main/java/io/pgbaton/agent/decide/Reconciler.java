@@ -56,7 +56,7 @@ public final class Reconciler {
         Optional<Move> first = new IdentityRules(situation)
                 .refuse()
                 .or(this::promiseWithoutServer)
-                .or(() -> ReinitRules.requested(log))
+                .or(() -> CopyRules.requestedReinit(log))
                 .or(new RestoreRules(situation)::hold);
         if (first.isPresent()) {
             return first.get();

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -69,11 +70,12 @@ final class DataDirectoryRebuild {
 
     /// Rewinds the server, which must be shut down cleanly. `pg_rewind` also copies the source's configuration, so
     /// the local files are restored afterwards.
-    Postgres.Outcome rewind(Conninfo source, TimelineComparison.Plan plan, MoveScope scope)
+    Postgres.Outcome rewind(CopySource from, TimelineComparison.Plan plan, MoveScope scope)
             throws IOException, SQLException {
+        Conninfo source = from.conninfo();
         preservedFiles.save();
         return whileMarked("rewind", Rebuild.REWIND, source, () -> {
-            PgRewind.Result result = new PgRewind(server, source, scope)
+            PgRewind.Result result = new PgRewind(server, from, scope)
                     .run(plan.divergence().orElseThrow(), plan.positions().timeline());
             switch (result.effect()) {
                 case REWOUND -> {
@@ -123,8 +125,16 @@ final class DataDirectoryRebuild {
         return false;
     }
 
-    Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
-        return backup(source, options.replacing(false), purpose, copier);
+    /// A restore from a backup repository does not depend on `source`, so it continues through a failover.
+    Postgres.Outcome backup(CopySource source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
+        CloneOptions.Tool tool = Objects.requireNonNullElse(
+                options.tool(), server.config().server().replication().cloning().tool());
+        boolean readsSource = tool == CloneOptions.Tool.PG_BASEBACKUP || tool == CloneOptions.Tool.COMMAND;
+        return backup(
+                source.conninfo(),
+                options.replacing(false),
+                purpose,
+                readsSource ? cloner(server, source::isObsolete) : copier);
     }
 
     private Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose, Cloner cloner)
@@ -191,7 +201,7 @@ final class DataDirectoryRebuild {
 
     /// Clones with the options of the interrupted clone, if any. Otherwise restores from the configured backups,
     /// and falls back to `pg_basebackup` if that fails.
-    Postgres.Outcome backup(Conninfo source, Rebuild purpose) throws IOException, SQLException {
+    Postgres.Outcome backup(CopySource source, Rebuild purpose) throws IOException, SQLException {
         CloneOptions requested = CloneMarker.parse(server.state().rebuildMethod());
         Postgres.Outcome copied = backup(source, requested, purpose);
         boolean canFallBack = requested.tool() == null

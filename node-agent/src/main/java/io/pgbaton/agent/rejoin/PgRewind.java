@@ -1,7 +1,6 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.health.WorkMeter;
 import io.pgbaton.agent.move.MoveScope;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class PgRewind {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
     private static final Duration SOURCE_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration CONTROL_DATA_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
     private static final String MIN_RECOVERY_TIMELINE = "Min recovery ending loc's timeline:";
     private static final Pattern COPIED = Pattern.compile("(\\d+)/(\\d+) kB");
 
@@ -37,7 +36,7 @@ final class PgRewind {
             "error: connection to server|error: could not connect to server|server closed the connection");
 
     private final ServerContext server;
-    private final Conninfo source;
+    private final CopySource source;
     private final MoveScope scope;
     private final Sessions sessions;
     private final PostgresPrograms programs;
@@ -58,7 +57,7 @@ final class PgRewind {
 
     record Result(Effect effect, String message) {}
 
-    PgRewind(ServerContext server, Conninfo source, MoveScope scope) {
+    PgRewind(ServerContext server, CopySource source, MoveScope scope) {
         this.server = server;
         this.source = source;
         this.scope = scope;
@@ -75,7 +74,7 @@ final class PgRewind {
             common.hold();
             PostgresPrograms.Result result = runProgram();
             if (!copying && result.output().contains("could not find previous WAL record")) {
-                try (Connection connection = sessions.open(source, SOURCE_TIMEOUT)) {
+                try (Connection connection = sessions.open(source.conninfo(), READ_TIMEOUT)) {
                     common.fetch(connection);
                 } catch (SQLException e) {
                     return new Result(
@@ -109,7 +108,7 @@ final class PgRewind {
                                 "pg_controldata",
                                 "-D",
                                 server.directory().path().toString()),
-                        CONTROL_DATA_TIMEOUT)
+                        READ_TIMEOUT)
                 .output()
                 .lines()
                 .filter(line -> line.startsWith(MIN_RECOVERY_TIMELINE))
@@ -144,15 +143,18 @@ final class PgRewind {
                 server.directory().path().toString(),
                 "--source-server",
                 sessions.settings()
-                        .applyTo(source)
+                        .applyTo(source.conninfo())
                         .formatForLibpq(server.directory().version().major()),
                 "--progress");
         long deadline = System.nanoTime() + SOURCE_TIMEOUT.toNanos();
         while (true) {
             PostgresPrograms.Result result =
-                    programs.whileActive(() -> false).run(command, IDLE_TIMEOUT, this::onOutput);
+                    programs.whileActive(source::isObsolete).run(command, IDLE_TIMEOUT, this::onOutput);
             endProgress();
-            if (!isSourceUnavailable(result) || scope.isCancelled() || System.nanoTime() >= deadline) {
+            if (!isSourceUnavailable(result)
+                    || scope.isCancelled()
+                    || source.isObsolete()
+                    || System.nanoTime() >= deadline) {
                 return result;
             }
             Pause.millis(500);
@@ -162,7 +164,7 @@ final class PgRewind {
     private boolean isSourceUnavailable(PostgresPrograms.Result result) {
         return !result.succeeded()
                 && !copying
-                && CONNECTION_FAILED.matcher(result.output()).find();
+                && (CONNECTION_FAILED.matcher(result.output()).find() || source.isObsolete());
     }
 
     /// Only the copy has a known size. The search for changed blocks and the final sync report no progress.

@@ -1,12 +1,11 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.decide.ReinitRules;
+import io.pgbaton.agent.decide.CopyRules;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.ServerProcesses;
-import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.EventKind;
@@ -47,8 +46,8 @@ record Reinitialization(
 
     private Postgres.Outcome replaceData(Decision.Clone command) throws SQLException, IOException {
         ReplicationSettings settings = new ReplicationSettings(server.config(), this::view);
-        Conninfo source = settings.conninfoOf(view(), command.upstream());
-        SourceProbe probe = new SourceProbe(Sessions.of(server.config()), source);
+        CopySource probe = new CopySource(server, cluster.decisions(), command.upstream());
+        Conninfo source = probe.conninfo();
         Optional<String> obstacle = objection(command, probe)
                 .or(() -> new CloneCheck(server, cluster, attempts).mismatch(settings.forStreaming(source)))
                 .or(() -> new CheckpointWait(server).primaryInRecovery(source, view().nameOf(command.upstream())));
@@ -78,9 +77,9 @@ record Reinitialization(
         return killed;
     }
 
-    private Optional<String> objection(Decision.Clone command, SourceProbe probe) {
+    private Optional<String> objection(Decision.Clone command, CopySource probe) {
         boolean writable = server.observer().last().runsAs(Role.PRIMARY);
-        return ReinitRules.objection(cluster.decisions().log(), command, probe::isWritable)
+        return CopyRules.objection(cluster.decisions().log(), command, probe::runsAs)
                 .or(() -> Optional.of("this server accepts writes").filter(_ -> writable));
     }
 

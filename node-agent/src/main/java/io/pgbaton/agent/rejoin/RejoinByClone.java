@@ -34,7 +34,8 @@ record RejoinByClone(
     MoveResult run(String reason, StandbyDiagnosis diagnosis, RejoinProcedure.Attempt attempt)
             throws SQLException, IOException {
         ClusterView view = cluster.decisions().log().view();
-        Conninfo upstream = steps.replicationSettings().conninfoOf(view, attempt.upstream());
+        CopySource source = new CopySource(server, cluster.decisions(), attempt.upstream());
+        Conninfo upstream = source.conninfo();
         Optional<String> obstacle = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
         if (obstacle.isEmpty() && view.isPrimary(attempt.upstream())) {
             obstacle = new CheckpointWait(server).primaryInRecovery(upstream, view.nameOf(attempt.upstream()));
@@ -52,7 +53,7 @@ record RejoinByClone(
         if (attempt.plan().isPresent()) {
             report.plan(steps.timelines().discarded(attempt.plan().get()));
         }
-        Postgres.Outcome copied = steps.rebuild().backup(upstream, cloneFor(reason, diagnosis));
+        Postgres.Outcome copied = steps.rebuild().backup(source, cloneFor(reason, diagnosis));
         if (!copied.done()) {
             return MoveResult.failed(copied.message());
         }

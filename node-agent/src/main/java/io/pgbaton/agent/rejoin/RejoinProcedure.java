@@ -1,6 +1,5 @@
 package io.pgbaton.agent.rejoin;
 
-import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairPolicy;
@@ -204,12 +203,10 @@ final class RejoinProcedure {
     private MoveResult rewound(StandbyDiagnosis.Diverged diagnosis, Attempt attempt) throws SQLException, IOException {
         TimelineComparison.Plan plan = attempt.plan().orElseThrow();
         ClusterView view = cluster.decisions().log().view();
+        CopySource source = new CopySource(server, cluster.decisions(), plan.source());
         Optional<String> notReady = checkpoints
                 .sourceNotReady(
-                        conninfo(plan.source()),
-                        name(plan.source()),
-                        plan.positions().timeline(),
-                        attempt.scope())
+                        source.conninfo(), name(plan.source()), plan.positions().timeline(), attempt.scope())
                 .or(steps.rebuild()::preservedFilesObstacle);
         if (attempt.scope().isCancelled()) {
             return MoveResult.PREEMPTED;
@@ -223,8 +220,8 @@ final class RejoinProcedure {
         }
         report.plan(steps.timelines().discarded(plan));
         attempts.rewinding(diagnosis);
-        Postgres.Outcome rewound = steps.rebuild().rewind(conninfo(plan.source()), plan, attempt.scope());
-        if (!rewound.done() && attempt.scope().isCancelled()) {
+        Postgres.Outcome rewound = steps.rebuild().rewind(source, plan, attempt.scope());
+        if (!rewound.done() && (attempt.scope().isCancelled() || source.isObsolete())) {
             return MoveResult.PREEMPTED;
         }
         if (!rewound.done()) {
@@ -256,10 +253,6 @@ final class RejoinProcedure {
             report.rejoined("Rejoined as a standby of " + name(upstream), remark);
         }
         return result;
-    }
-
-    private Conninfo conninfo(NodeId node) throws IOException {
-        return steps.replicationSettings().conninfoOf(cluster.decisions().log().view(), node);
     }
 
     private String name(NodeId node) {

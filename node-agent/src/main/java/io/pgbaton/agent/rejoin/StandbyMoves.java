@@ -217,10 +217,10 @@ public final class StandbyMoves {
             return MoveResult.DONE;
         }
         try {
-            Conninfo source = conninfo(move.upstream());
+            CopySource source = new CopySource(server, cluster.decisions(), move.upstream());
             CloneCheck check = new CloneCheck(server, cluster, attempts);
             Optional<String> obstacle =
-                    check.backoff().or(() -> check.mismatch(replicationSettings.forStreaming(source)));
+                    check.backoff().or(() -> check.mismatch(replicationSettings.forStreaming(source.conninfo())));
             if (obstacle.isPresent()) {
                 return MoveResult.failed(obstacle.get());
             }

@@ -1,7 +1,7 @@
 package io.pgbaton.simulation.node;
 
 import io.pgbaton.agent.decide.Move;
-import io.pgbaton.agent.decide.ReinitRules;
+import io.pgbaton.agent.decide.CopyRules;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.decide.RepairPolicy;
@@ -167,7 +167,7 @@ final class SimulatedRejoiner {
         Mutations mutations = env.world().mutations();
         boolean seen = writable && !mutations.has(Mutation.REINIT_ENDS_AT_ANY_ELECTION);
         boolean continues = mutations.has(Mutation.REINIT_IGNORES_ELECTION)
-                || ReinitRules.objection(agent.log(), command, () -> seen).isEmpty();
+                || CopyRules.objection(agent.log(), command, _ -> seen).isEmpty();
         if (!continues && rebuilding && writable && agent.log().view().isPrimary(source.node())) {
             env.world().observer().copyAbandoned(server.node(), source.node());
         }
