@@ -32,7 +32,7 @@ public final class ClusterDetachCommand implements Verb {
     public ExitCode call(Session session) {
         ClusterId clusterId = cluster.required(session);
         OperatorRequest request = new OperatorRequest(
-                "detachment of " + clusterId, clusterId, new Request.DetachCluster(), Duration.ofSeconds(30));
+                "detachment of " + clusterId, clusterId, new Request.DetachCluster(), Duration.ofSeconds(45));
         return new RequestRunner(session, options)
                 .run(request, ExitCode.BAD_CONFIG, "cluster " + clusterId + " is detached");
     }

@@ -176,6 +176,7 @@ final class DecisionTriggers {
         ClusterPolicy policy = state.view().policy();
         return !state.memory().pendingRequests().isEmpty()
                 || policy.standingOrders().planned() != null
+                || (policy.detached() != null && policy.detached().pending() != null)
                 || policy.paused().map(ClusterPolicy.Pause::until).isPresent();
     }
 

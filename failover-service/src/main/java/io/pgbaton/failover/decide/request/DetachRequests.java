@@ -12,8 +12,10 @@ import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.LeaseStatus;
+import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +27,8 @@ import java.util.stream.Stream;
 public record DetachRequests(Situation situation) {
 
     public static final String IS_DETACHED = "the cluster is detached; run `pgbaton cluster attach` first";
+
+    private static final Duration PENDING_TIMEOUT = Duration.ofSeconds(30);
 
     private ClusterPolicy policy() {
         return situation.view().policy();
@@ -57,6 +61,7 @@ public record DetachRequests(Situation situation) {
     }
 
     void detach(DecisionBuilder draft, Request request) {
+        draft.clear(Milestone.of(Milestone.Kind.DETACH_PENDING));
         store(
                 draft,
                 policy().withDetached(new ClusterPolicy.Detached(request.asked().by(), request.id())),
@@ -86,6 +91,17 @@ public record DetachRequests(Situation situation) {
                     Reason.CLUSTER_DETACHED);
             draft.emit(EventDraft.of(EventKind.CLUSTER_DETACHED, detached.by() + " detached the cluster")
                     .because(Reason.CLUSTER_DETACHED)
+                    .forRequest(pending));
+        } else if (pending != null && draft.hasWaited(Milestone.Kind.DETACH_PENDING, PENDING_TIMEOUT)) {
+            resumeManagement(draft);
+            draft.emit(EventDraft.of(
+                            EventKind.REQUEST_FAILED,
+                            "The cluster was not detached, because the agent of " + situation.primaryName()
+                                    + " did not confirm within " + PENDING_TIMEOUT.toSeconds()
+                                    + " s. Automatic failover resumes when that agent responds. If its host is lost,"
+                                    + " run `pgbaton cluster accept-loss --unreachable-stopped`")
+                    .failed()
+                    .because(Reason.PRIMARY_SILENT)
                     .forRequest(pending));
         } else {
             RequestDispatcher.process(situation, draft);
@@ -119,26 +135,30 @@ public record DetachRequests(Situation situation) {
                 : new LifecycleRequests(situation).checkServer(primary);
     }
 
-    /// Until the primary has acknowledged this view, it may be running without a lease, like a standalone one (rule
-    /// L9).
     void attach(DecisionBuilder draft, Request request) {
         NodeId primary = isPending() ? situation.primary() : writable().getFirst();
         EventDraft event = EventDraft.of(
                         EventKind.CLUSTER_ATTACHED, request.asked().by() + " attached the cluster")
                 .because(Reason.CLUSTER_ATTACHED);
         if (isPending() || isUnchanged(primary)) {
-            ClusterPolicy.Lease terms = policy().leaseTerms();
-            store(
-                    draft,
-                    policy().withDetached(null)
-                            .with(new ClusterPolicy.Lease(
-                                    terms.graceMillis(), terms.witnesses(), true, terms.acknowledged())),
-                    Reason.CLUSTER_ATTACHED);
+            resumeManagement(draft);
             draft.emit(event.forRequest(request.id()));
         } else {
             new LifecycleRequests(situation).register(draft, request, primary);
             draft.emit(event);
         }
+    }
+
+    /// Until the primary has acknowledged this view, it may be running without a lease, like a standalone one (rule
+    /// L9).
+    private void resumeManagement(DecisionBuilder draft) {
+        ClusterPolicy.Lease terms = policy().leaseTerms();
+        store(
+                draft,
+                policy().withDetached(null)
+                        .with(new ClusterPolicy.Lease(
+                                terms.graceMillis(), terms.witnesses(), true, terms.acknowledged())),
+                Reason.CLUSTER_ATTACHED);
     }
 
     private boolean isPending() {

@@ -64,6 +64,8 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         /// The primary has adopted a view with a changed lease.
         LEASE_CHANGE_ADOPTED(false),
         INSPECTION_SENT(false),
+        /// A request to detach the cluster was first seen waiting for the primary.
+        DETACH_PENDING(false),
         RESTART_SENT(true);
 
         private final boolean persistent;

@@ -31,6 +31,20 @@ class DetachRequestsTest {
     }
 
     @Test
+    void withdrawsEachRequestThatThePrimaryDoesNotConfirm() {
+        for (int request = 1; request <= 2; request++) {
+            world.submit(new Request.DetachCluster());
+            world.run(Duration.ofSeconds(25));
+            assertThat(world.view().policy().detached()).isNotNull();
+
+            world.run(Duration.ofSeconds(10));
+            assertThat(world.view().policy().detached()).isNull();
+            assertThat(world.count(EventKind.REQUEST_FAILED)).isEqualTo(request);
+        }
+        assertThat(world.view().policy().leaseTerms().standalone()).isFalse();
+    }
+
+    @Test
     void refusesToAttachAManagedCluster() {
         assertThat(world.check(new Request.AttachCluster(null)).toString()).contains("not detached");
     }
