@@ -1,11 +1,13 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.control.MoveLoop;
 import io.pgbaton.agent.control.ShutdownHandover;
 import io.pgbaton.agent.control.StandbyCluster;
+import io.pgbaton.agent.decide.CatchUp;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.failover.Fencing;
 import io.pgbaton.agent.failover.LeaseExpiryWatch;
@@ -35,7 +37,6 @@ import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.provisional.ProvisionalPrimary;
 import io.pgbaton.agent.provisional.TermExchange;
-import io.pgbaton.agent.report.CatchUpWatch;
 import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
@@ -56,7 +57,6 @@ import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.NodeStateFile;
 import io.pgbaton.agent.state.ProcUptime;
 import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.agent.state.StateDirectoryRepair;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.agent.task.TaskSteps;
 import io.pgbaton.agent.tls.FleetTls;
@@ -167,7 +167,7 @@ final class Agent implements AutoCloseable {
                 config,
                 prepared.producer(),
                 leases,
-                new DecisionListener(decisions, leases, pgBouncer, wakeUp, fitness, boot),
+                new DecisionListener(decisions, leases, pgBouncer, wakeUp, threads.scheduler(), fitness, boot),
                 clock);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,
@@ -232,7 +232,7 @@ final class Agent implements AutoCloseable {
         threads.startWorker("lease", new LeaseExpiryWatch(leases, fencing, wakeUp::signal));
         threads.startWorker("lease file", new LeaseFileRefresh(leases));
         threads.startWorker("renewals", leases::shareRenewals);
-        threads.startWorker("state", new StateDirectoryRepair(state, cluster.durable()));
+
         Consumer<StateFileException> fatalErrorHandler = problem -> {
             ServerEvents.publishFatalError(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
             onFatalError.accept(problem);
@@ -244,39 +244,69 @@ final class Agent implements AutoCloseable {
             Duration timeout = config.timing().lease().dividedBy(6);
             Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
         }
-        kafka.startOthers();
+        kafka.startOthers(threads.scheduler());
         probes.start(threads, wakeUp);
         threads.startWorker(
                 "probe",
                 new ObservationLoop(
                         observer, heartbeats, serverEvents, config.timing().heartbeat(), wakeUp::signal));
         threads.startWorker("heart", heartbeats);
-        threads.startWorker("slots", slots);
-        threads.startWorker("parameters", parameters);
-        threads.startWorker("tasks", tasks);
-        threads.startObserver("fitness", fitness);
         hooks.start();
-        threads.startObserver("logical slots", new LogicalSlotCopies(server, decisions));
         pgBouncer.ifPresent(control -> threads.startWorker("pooler", control));
-        threads.startObserver("consumer slots", new ConsumerSlots(server, cluster, slots));
-        threads.startObserver("patroni", patroni);
-        http.healthListener().ifPresent(listener -> threads.startObserver("health", listener));
         http.start();
         state.recordPorts(config.local().http().port(), config.local().peers().port());
-        tls.ifPresent(fleetTls -> threads.startObserver("credentials", fleetTls::watch));
         threads.startWorker("grants", grants);
-        threads.startWorker(
-                "provisional",
-                new ProvisionalPrimary(
-                        new TermExchange(server, cluster),
-                        () -> kafka.statistics().ackAgeMillis()));
-        threads.startWorker("shutdown", new ShutdownHandover(state.path(), cluster));
-        threads.startWorker("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
-        threads.startWorker("catch-up", new CatchUpWatch(state, leases, heartbeats));
-        threads.startObserver("speaker", activeAgent);
-        threads.startObserver("primary", primaryWatch);
-        threads.startObserver("rehearsal", () -> FailoverWarmUp.afterStartup(config, decisions, grants, peers));
+        scheduleClusterJobs(threads.scheduler());
+        scheduleServerJobs(threads.scheduler());
+        threads.startObserver("rehearsal", () -> {
+            probes.warnOfPendingSettings();
+            FailoverWarmUp.afterStartup(config, decisions, grants, peers);
+        });
         started = true;
+    }
+
+    private void scheduleClusterJobs(Scheduler jobs) {
+        ProvisionalPrimary provisional = new ProvisionalPrimary(
+                new TermExchange(server, cluster), () -> kafka.statistics().ackAgeMillis());
+        ShutdownHandover shutdown = new ShutdownHandover(state.path(), cluster);
+        CatchUp catchUp = new CatchUp();
+        jobs.every(500, "become the primary without the failover service", provisional::update);
+        jobs.every(250, "prepare the cluster for this node's shutdown", shutdown::serveRequest);
+        jobs.every(500, "check whether this agent may take over", activeAgent::update)
+                .abandonedAtStop();
+        jobs.every(1_000, "restore the state directory", () -> state.repair(cluster.durable()::rewrite));
+        jobs.every(leases.rules().heartbeat(), "record that this standby has caught up", () -> {
+            if (catchUp.isComplete(heartbeats.last(), leases.facts().takeFreshPosition())) {
+                state.markProven();
+            }
+        });
+        new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()).schedule(jobs);
+        primaryWatch.schedule(jobs);
+        tls.ifPresent(fleetTls -> fleetTls.schedule(jobs));
+    }
+
+    private void scheduleServerJobs(Scheduler jobs) {
+        jobs.every(5_000, "update the replication slots", slots::update);
+        jobs.every(1_000, "update the permanent slots", new ConsumerSlots(server, cluster, slots)::update)
+                .abandonedAtStop();
+        jobs.every(tasks::pollMillis, "update the cluster's parameters", parameters::update);
+        jobs.every(tasks::pollMillis, "execute a step of an operation", tasks::update);
+        jobs.every(2_000, "inspect the server", fitness::update)
+                .abandonedAtStop()
+                .alsoOnSignal();
+        if (!config.server().replication().failoverSlots().isEmpty()) {
+            jobs.every(
+                            1_000,
+                            "copy the primary's logical replication slots",
+                            new LogicalSlotCopies(server, decisions)::update)
+                    .abandonedAtStop();
+        }
+        patroni.schedule(jobs);
+        config.local()
+                .health()
+                .ifPresent(health -> jobs.every(
+                                0, "listen on health_listen '" + health.address() + "'", http::listenForHealthChecks)
+                        .abandonedAtStop());
     }
 
     /// Runs the code between taking the lock and the first lease renewal, on an agent that is then discarded. Sends

@@ -1,6 +1,7 @@
 package io.pgbaton.agent;
 
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -11,8 +12,13 @@ final class AgentThreads {
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
 
+    private final Scheduler scheduler = new Scheduler();
     private final List<Thread> workers = new CopyOnWriteArrayList<>();
     private final List<Thread> observers = new CopyOnWriteArrayList<>();
+
+    Scheduler scheduler() {
+        return scheduler;
+    }
 
     /// Starts a thread that controls the server, writes to the state directory or renews the lease.
     void startWorker(String name, Runnable work) {
@@ -31,6 +37,7 @@ final class AgentThreads {
     void interrupt() {
         workers.forEach(Thread::interrupt);
         observers.forEach(Thread::interrupt);
+        workers.addAll(scheduler.stop());
     }
 
     /// Waits for the workers after [#interrupt], and returns whether all of them stopped in time.

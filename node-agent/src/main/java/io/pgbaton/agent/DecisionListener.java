@@ -1,5 +1,6 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.kafka.DecisionReader;
@@ -18,6 +19,7 @@ final class DecisionListener implements DecisionReader.Listener {
     private final LeaseState leases;
     private final Optional<PgBouncerControl> pgBouncer;
     private final WakeUp wakeUp;
+    private final Scheduler scheduler;
     private final FitnessWatch fitness;
     private final String boot;
 
@@ -26,6 +28,7 @@ final class DecisionListener implements DecisionReader.Listener {
             LeaseState leases,
             Optional<PgBouncerControl> pgBouncer,
             WakeUp wakeUp,
+            Scheduler scheduler,
             FitnessWatch fitness,
             String boot) {
         this.boot = boot;
@@ -34,6 +37,7 @@ final class DecisionListener implements DecisionReader.Listener {
         this.leases = leases;
         this.pgBouncer = pgBouncer;
         this.wakeUp = wakeUp;
+        this.scheduler = scheduler;
     }
 
     @Override
@@ -50,6 +54,10 @@ final class DecisionListener implements DecisionReader.Listener {
         }
         if (decision instanceof Decision.ViewChanged) {
             pgBouncer.ifPresent(PgBouncerControl::viewChanged);
+        }
+        if (decisions.isCaughtUp()
+                && (decision instanceof Decision.ViewChanged || decision instanceof Decision.Inspect)) {
+            scheduler.signal();
         }
     }
 

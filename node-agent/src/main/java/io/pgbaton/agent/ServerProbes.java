@@ -24,8 +24,7 @@ import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.policy.PolicySetting;
 import java.util.function.Supplier;
 
-/// The probes of the local server. Each has its own thread, so that a probe blocked on a hung server does not delay
-/// the others.
+/// The probes of the local server.
 final class ServerProbes {
 
     private final ServerContext server;
@@ -87,18 +86,18 @@ final class ServerProbes {
                         server.observer(),
                         server.config().timing().hang(),
                         wakeUp::signal));
-        threads.startObserver("write probe", () -> {
-            // Not on the startup path, where it would delay the first renewal of the lease.
-            if (new ServerProcesses(server.directory()).postmaster().isPresent()) {
-                startSettings.warnIfPending();
-            }
-            writes.run();
-        });
-        threads.startObserver("conninfo probe", conninfo);
+        writes.schedule(threads.scheduler());
+        conninfo.schedule(threads.scheduler());
         server.config()
                 .local()
                 .credentials()
-                .ifPresent(credentials ->
-                        threads.startObserver("certificates", new CertificateReload(server, credentials)));
+                .ifPresent(credentials -> new CertificateReload(server, credentials).schedule(threads.scheduler()));
+    }
+
+    /// Must not run on the startup path, where it would delay the first renewal of the lease.
+    void warnOfPendingSettings() {
+        if (new ServerProcesses(server.directory()).postmaster().isPresent()) {
+            startSettings.warnIfPending();
+        }
     }
 }

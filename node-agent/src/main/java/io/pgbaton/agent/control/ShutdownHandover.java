@@ -6,22 +6,17 @@ import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.state.LeaseState;
-import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.credentials.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Prepares the cluster for the shutdown of this node (rules F13, L13). The guard creates `stop.request`. The agent
 /// renames it to `stop.accepted`, and deletes that file when the guard may stop the server.
-public final class ShutdownHandover implements Runnable {
+public final class ShutdownHandover {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ShutdownHandover.class);
-    private static final long IDLE_MILLIS = 250;
     private static final long POLL_MILLIS = 20;
 
     private final Path request;
@@ -34,31 +29,23 @@ public final class ShutdownHandover implements Runnable {
         this.cluster = cluster;
     }
 
-    @Override
-    public void run() {
-        while (!Files.exists(request)) {
-            if (Thread.currentThread().isInterrupted()) {
-                return;
-            }
-            Pause.millis(IDLE_MILLIS);
+    public void serveRequest() throws IOException {
+        if (!Files.exists(request)) {
+            return;
         }
-        try {
-            AtomicFiles.move(request, accepted);
-            cluster.leases().announceStop();
-            cluster.heartbeats().publish();
-            if (cluster.leases().lease().begun()) {
-                awaitSwitchover();
-            } else {
-                LeaseState leases = cluster.leases();
-                Pause.until(
-                        () -> leases.isAbsenceAcknowledged() || !leases.hasActiveGrant(),
-                        Duration.ofMillis(4 * leases.rules().heartbeat()),
-                        POLL_MILLIS);
-            }
-            Files.deleteIfExists(accepted);
-        } catch (IOException | StateFileException e) {
-            LOG.warn("Failed to prepare the cluster for this node's shutdown: {}", e.toString());
+        AtomicFiles.move(request, accepted);
+        LeaseState leases = cluster.leases();
+        leases.announceStop();
+        cluster.heartbeats().publish();
+        if (leases.lease().begun()) {
+            awaitSwitchover();
+        } else {
+            Pause.until(
+                    () -> leases.isAbsenceAcknowledged() || !leases.hasActiveGrant(),
+                    Duration.ofMillis(4 * leases.rules().heartbeat()),
+                    POLL_MILLIS);
         }
+        Files.deleteIfExists(accepted);
     }
 
     private record Stage(Phase phase, boolean leased) {}

@@ -20,13 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Inspects the server periodically and on request, and publishes each change of the result.
-public final class FitnessWatch implements Runnable {
+public final class FitnessWatch {
 
-    private static final long POLL_MILLIS = 2_000;
     private static final Duration INTERVAL = Duration.ofSeconds(60);
 
     /// Shorter than the time after which a finding opens, so that a passing condition opens none.
@@ -104,24 +102,15 @@ public final class FitnessWatch implements Runnable {
         }
     }
 
-    @Override
-    public void run() {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                List<Decision.Inspect> asked = new ArrayList<>();
-                Optional.ofNullable(requests.poll(POLL_MILLIS, TimeUnit.MILLISECONDS))
-                        .ifPresent(asked::add);
-                requests.drainTo(asked);
-                Fitness before = result;
-                inspectIfDue(!asked.isEmpty());
-                answers = Stream.concat(recentAnswers(), asked.stream().map(this::answer))
-                        .toList();
-                if (!asked.isEmpty() || !result.equals(before)) {
-                    publish.run();
-                }
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    public void update() {
+        List<Decision.Inspect> asked = new ArrayList<>();
+        requests.drainTo(asked);
+        Fitness before = result;
+        inspectIfDue(!asked.isEmpty());
+        answers =
+                Stream.concat(recentAnswers(), asked.stream().map(this::answer)).toList();
+        if (!asked.isEmpty() || !result.equals(before)) {
+            publish.run();
         }
     }
 

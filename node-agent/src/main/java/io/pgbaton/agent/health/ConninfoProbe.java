@@ -1,6 +1,6 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.contracts.report.ServerState;
@@ -14,10 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Connects to the server through `conninfo`, as other nodes do. The agent may use a local connection, which would
-/// not reveal that `conninfo` leads to no server, the wrong server or a read-only one. Runs on its own thread,
-/// because name resolution can be slow. A login with TLS and SCRAM is expensive, so a healthy, unchanged server is
-/// checked only once a minute.
-public final class ConninfoProbe implements Runnable {
+/// not reveal that `conninfo` leads to no server, the wrong server or a read-only one. A login with TLS and
+/// SCRAM is expensive, so a healthy, unchanged server is checked only once a minute.
+public final class ConninfoProbe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /// A busy server times out occasionally.
@@ -59,18 +58,16 @@ public final class ConninfoProbe implements Runnable {
         return readOnly;
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            probe();
-            Pause.millis(failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS);
-        }
+    public void schedule(Scheduler scheduler) {
+        scheduler
+                .every(() -> failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS, "check conninfo", this::probe)
+                .abandonedAtStop();
     }
 
     /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.
     void probe() {
         Observation last = observer.get();
-        String generation = last.status() == null ? null : last.status().generation();
+        String generation = last.generation();
         if (generation != null && generation.equals(healthyGeneration) && skips++ < MAX_SKIPS) {
             return;
         }

@@ -38,6 +38,11 @@ public record Observation(
         return status != null && status.receiver().delayed();
     }
 
+    /// Returns a value that changes with each restart and reload, or null while the server does not respond.
+    public @Nullable String generation() {
+        return status == null ? null : status.generation();
+    }
+
     public boolean differsFrom(Observation other) {
         return state != other.state || role != other.role || streams() != other.streams();
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.contracts.id.Lsn;
@@ -19,14 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks once per second that a primary can commit. A server with stalled storage can answer queries from memory
-/// indefinitely, so only a write detects the stall. Runs on its own thread, because it can block for the whole
-/// write timeout.
+/// indefinitely, so only a write detects the stall. It can block for the whole write timeout.
 ///
 /// A healthy server receives no writes from this probe, because a commit consumes a transaction ID, causes
 /// checkpoints and archiving, and appears in logical decoding. The probe commits only if the server has flushed no
 /// WAL since the last check, and either a process is waiting for WAL or the [DiskProbe] fails. Only that commit
 /// can show a stall.
-public final class WriteProbe implements Runnable {
+public final class WriteProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(WriteProbe.class);
     private static final long INTERVAL_MILLIS = 1_000;
@@ -84,13 +83,10 @@ public final class WriteProbe implements Runnable {
         return persistent ? Optional.ofNullable(unconfirmed) : Optional.empty();
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            probe();
-            Pause.millis(INTERVAL_MILLIS);
-        }
-        close();
+    public void schedule(Scheduler scheduler) {
+        scheduler
+                .every(INTERVAL_MILLIS, "check that the primary can commit", this::probe)
+                .abandonedAtStop();
     }
 
     void probe() {

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.http;
 
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.kafka.AgentKafka;
@@ -12,6 +13,7 @@ import io.pgbaton.agent.tls.FleetTls;
 import io.pgbaton.contracts.id.Term;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +21,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The agent's two HTTP listeners: one for load balancers and users, and one for the other agents of the cluster,
 /// so that load on the first cannot delay them. Most responses come from cached state, and a request that blocks
 /// does not delay other requests.
 public final class AgentHttp implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(AgentHttp.class);
+    private static final long BIND_RETRY_MILLIS = 20;
+
     private final AgentConfig.Local local;
     private final Optional<FleetTls> tls;
     private final WebRoutes publicRoutes;
     private final WebRoutes peerRoutes;
-    private final Optional<Runnable> healthListener;
+    private final WebRoutes healthRoutes;
+    private boolean servesHealth;
     private final List<HttpListener> listeners = new ArrayList<>();
 
     /// The data sources of the endpoints.
@@ -61,16 +69,43 @@ public final class AgentHttp implements AutoCloseable {
         this.publicRoutes = new PublicRoutes(
                 sources, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
         this.peerRoutes = new PeerRoutes(config, sources);
-        this.healthListener = local.health()
-                .map(health -> new HealthListener(
-                        health.address(),
-                        tls.filter(_ -> health.tls()),
-                        new PublicRoutes(sources, false, local.dialects())));
+        this.healthRoutes = new PublicRoutes(sources, false, local.dialects());
     }
 
-    /// Returns the task that serves `health_listen` until it is interrupted.
-    public Optional<Runnable> healthListener() {
-        return healthListener;
+    /// Serves `health_listen`. It waits while the port is in use, and so takes over from Patroni as soon as that exits.
+
+    public void listenForHealthChecks() throws IOException, InterruptedException {
+        if (servesHealth || local.health().isEmpty()) {
+            return;
+        }
+        AgentConfig.Listen address = local.health().get().address();
+        LogThrottle warnings = new LogThrottle();
+        while (!isFree(address, warnings)) {
+            Thread.sleep(BIND_RETRY_MILLIS);
+        }
+        synchronized (this) {
+            if (!listeners.isEmpty()) {
+                HttpListener.Access access = new HttpListener.Access(
+                        tls.filter(_ -> local.health().get().tls()), false);
+                listeners.add(HttpListener.start(
+                        new InetSocketAddress(address.host(), address.port()), access, healthRoutes));
+                servesHealth = true;
+                LOG.info("Serving health checks on {}", address);
+            }
+        }
+    }
+
+    /// A failed start of a listener costs far more than this test.
+    private static boolean isFree(AgentConfig.Listen address, LogThrottle warnings) {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(address.host(), address.port()));
+            return true;
+        } catch (IOException e) {
+            if (warnings.isDue()) {
+                LOG.warn("Waiting to listen on health_listen '{}': {}", address, e.getMessage());
+            }
+            return false;
+        }
     }
 
     /// Starts both listeners. Throws a [AgentConfigException] if a port is in use.

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.kafka;
 
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.Reports;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// The agent's connection to Kafka. It runs six background threads, so that no other thread blocks on Kafka.
+/// The agent's connection to Kafka. It works in the background, so that no caller blocks on Kafka.
 public final class AgentKafka implements AutoCloseable {
 
     private final AgentConfig.Node node;
@@ -60,12 +61,16 @@ public final class AgentKafka implements AutoCloseable {
         renewalThreads.add(Thread.ofPlatform().daemon().name("reports").start(reports));
     }
 
-    public void startOthers() {
+    public void startOthers(Scheduler scheduler) {
         threads.add(Thread.ofPlatform().daemon().name("events").start(events));
         renewalThreads.add(Thread.ofPlatform().daemon().name("claims").start(claims));
         threads.add(Thread.ofPlatform().daemon().name("decisions").start(decisions));
-        threads.add(Thread.ofPlatform().daemon().name("views").start(views));
-        threads.add(Thread.ofPlatform().daemon().name("topic id").start(topicId));
+        scheduler
+                .every(1_000, "request the cluster's view", views::requestIfMissing)
+                .abandonedAtStop();
+        scheduler
+                .every(TopicIdWatch.CHECK_EVERY_MILLIS, "check the decision log's topic", topicId::update)
+                .abandonedAtStop();
     }
 
     /// Sends without waiting for the result, because lost requests are repeated.

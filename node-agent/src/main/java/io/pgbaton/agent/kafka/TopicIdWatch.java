@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// The ID is read once after the start, and again after heartbeats have failed, because Kafka cannot be emptied or
 /// replaced without that. The admin client is closed in between, so it holds no broker connection.
-final class TopicIdWatch implements Runnable {
+final class TopicIdWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicIdWatch.class);
-    private static final long CHECK_EVERY_MILLIS = 5_000;
+    static final long CHECK_EVERY_MILLIS = 5_000;
 
     private final KafkaEndpoint kafka;
     private final String client;
@@ -34,6 +34,8 @@ final class TopicIdWatch implements Runnable {
     private @Nullable Uuid known;
     private long checkedAtFailures;
     private long checkedAtRestarts;
+    /// The first run leaves the CPU to the startup of the agent.
+    private boolean started;
 
     TopicIdWatch(
             KafkaEndpoint kafka, String client, AgentProducer producer, ReportSender reports, DecisionReader reader) {
@@ -45,32 +47,26 @@ final class TopicIdWatch implements Runnable {
         this.reader = reader;
     }
 
-    @Override
-    public void run() {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(CHECK_EVERY_MILLIS);
-                String servers = kafka.bootstrapServers();
-                if (brokers.shouldReconnect(servers, reports.ackAgeMillis())) {
-                    LOG.info("The control hosts have changed; reconnecting to Kafka at {}", servers);
-                    producer.discard();
-                }
-                long failures = reports.failedCount();
-                long restarts = reader.restarts();
-                if (restarts != checkedAtRestarts) {
-                    // The reader has already detected the new topic and must not read it twice.
-                    checkedAtRestarts = restarts;
-                    known = null;
-                }
-                if ((known == null || failures != checkedAtFailures)
-                        && reports.ackAgeMillis() < CHECK_EVERY_MILLIS
-                        && check()) {
-                    checkedAtFailures = failures;
-                }
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    void update() throws InterruptedException {
+        String servers = kafka.bootstrapServers();
+        if (brokers.shouldReconnect(servers, reports.ackAgeMillis())) {
+            LOG.info("The control hosts have changed; reconnecting to Kafka at {}", servers);
+            producer.discard();
         }
+        long failures = reports.failedCount();
+        long restarts = reader.restarts();
+        if (restarts != checkedAtRestarts) {
+            // The reader has already detected the new topic and must not read it twice.
+            checkedAtRestarts = restarts;
+            known = null;
+        }
+        if (started
+                && (known == null || failures != checkedAtFailures)
+                && reports.ackAgeMillis() < CHECK_EVERY_MILLIS
+                && check()) {
+            checkedAtFailures = failures;
+        }
+        started = true;
     }
 
     private boolean check() throws InterruptedException {

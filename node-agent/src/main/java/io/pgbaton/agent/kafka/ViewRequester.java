@@ -1,6 +1,5 @@
 package io.pgbaton.agent.kafka;
 
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.request.Request;
@@ -15,11 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /// Requests the current view from the failover service while the decision log has none although this node has
 /// joined a term (rule O5). The node remains fenced until the view arrives.
-final class ViewRequester implements Runnable {
+final class ViewRequester {
 
     private static final Logger LOG = LoggerFactory.getLogger(ViewRequester.class);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
-    private static final long POLL_MILLIS = 1_000;
 
     private final AgentConfig.Node node;
     private final BooleanSupplier isMissing;
@@ -32,14 +30,6 @@ final class ViewRequester implements Runnable {
         this.isMissing = isMissing;
         this.requests = requests;
         this.clock = clock;
-    }
-
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            requestIfMissing();
-            Pause.millis(POLL_MILLIS);
-        }
     }
 
     void requestIfMissing() {

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.keeper;
 
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.config.AgentFile;
@@ -23,8 +24,7 @@ public final class KeeperProcess {
             // The agent reports the same problems.
             Logs.configure(new AgentConfig.Logging("ERROR", Optional.empty()));
             Optional<FleetTls> tls = config.local().credentials().map(FleetTls::new);
-            tls.ifPresent(
-                    fleetTls -> Thread.ofPlatform().daemon().name("credentials").start(fleetTls::watch));
+            tls.ifPresent(fleetTls -> fleetTls.schedule(new Scheduler()));
             new LeaseKeeper(config, tls, LeaseRenewals.Renewer.KEEPER)
                     .runWhile(() -> ProcessHandle.current()
                             .parent()

@@ -1,7 +1,5 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.concurrent.LogThrottle;
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
@@ -29,17 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Applies the view's parameters to the running server, and maintains the report that operations wait for.
-public final class ParameterSync implements Runnable {
+public final class ParameterSync {
 
     private static final Logger LOG = LoggerFactory.getLogger(ParameterSync.class);
-    private static final long BUSY_POLL_MILLIS = 200;
-    private static final long IDLE_POLL_MILLIS = 1_000;
 
     private final ServerContext server;
     private final DecisionLogState decisions;
     private final ReplicationSlots vitals;
     private final Runnable publish;
-    private final LogThrottle warnings = new LogThrottle();
+
     private volatile @Nullable ParameterReport report;
     private @Nullable Inputs processed;
 
@@ -65,21 +61,11 @@ public final class ParameterSync implements Runnable {
         return report;
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            ClusterView view = decisions.log().view();
-            OperationTask task = view.policy().managedState().task();
-            try {
-                if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
-                    update(view, task);
-                }
-            } catch (IOException | SQLException | RuntimeException e) {
-                if (warnings.isDue()) {
-                    LOG.warn("Failed to update the cluster's parameters: {}", ServerContext.oneLine(e));
-                }
-            }
-            Pause.millis(task != null && task.work() != null ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS);
+    public void update() throws IOException, SQLException {
+        ClusterView view = decisions.log().view();
+        OperationTask task = view.policy().managedState().task();
+        if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
+            update(view, task);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.patroni;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.PatroniSlots;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps synchronous replication and its health checks intact while a cluster moves between Patroni and pgbaton.
-public final class PatroniHandover implements Runnable {
+public final class PatroniHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger(PatroniHandover.class);
 
@@ -65,29 +65,29 @@ public final class PatroniHandover implements Runnable {
         return running ? "Patroni" : null;
     }
 
-    @Override
-    public void run() {
-        Path data = server.directory().path();
+    public void schedule(Scheduler scheduler) {
         RemoteSession upstream = new RemoteSession(server.config());
-        while (Files.exists(data.resolve(PatroniConfig.DYNAMIC))
-                && !Thread.currentThread().isInterrupted()) {
-            ClusterView view = views.get();
-            boolean found = (view.primary().isEmpty() || server.state().isDetached())
-                    && PatroniProcess.managing(data).isPresent();
-            if (found != running) {
-                running = found;
-                onChange.run();
-            }
-            if (isComplete(view)) {
-                upstream.close();
-                Pause.millis(5_000);
-            } else {
-                observe(upstream);
-                Pause.millis(500);
-            }
+        scheduler
+                .every(() -> isInProgress() ? 500 : 5_000, "observe Patroni", () -> update(upstream))
+                .abandonedAtStop();
+    }
+
+    private boolean isInProgress() {
+        return Files.exists(server.directory().path().resolve(PatroniConfig.DYNAMIC)) && !isComplete(views.get());
+    }
+
+    private void update(RemoteSession upstream) {
+        boolean found = (views.get().primary().isEmpty() || server.state().isDetached())
+                && PatroniProcess.managing(server.directory().path()).isPresent();
+        if (found != running) {
+            running = found;
+            onChange.run();
         }
-        running = false;
-        upstream.close();
+        if (isInProgress()) {
+            observe(upstream);
+        } else {
+            upstream.close();
+        }
     }
 
     /// Whether the view determines which standbys are synchronous.

@@ -1,6 +1,5 @@
 package io.pgbaton.agent.peer;
 
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -14,9 +13,8 @@ import java.time.Duration;
 /// A primary requests grants at the addresses in its view (rule L2). This agent may therefore take over only after
 /// it has been reachable at its `advertised_peer_url` for longer than a grant lasts. By then no other agent grants
 /// at that address, and all earlier grants have expired.
-public final class ActiveAgentCheck implements Runnable {
+public final class ActiveAgentCheck {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final PeerHttp http;
@@ -50,19 +48,9 @@ public final class ActiveAgentCheck implements Runnable {
         return takeoverAllowed || isActive();
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            boolean before = takeoverAllowed;
-            update(!isActive() && isReachable());
-            if (before != takeoverAllowed) {
-                onChange.run();
-            }
-            Pause.millis(POLL_INTERVAL.toMillis());
-        }
-    }
-
-    private void update(boolean reachable) {
+    public void update() {
+        boolean before = takeoverAllowed;
+        boolean reachable = !isActive() && isReachable();
         long time = System.nanoTime();
         if (reachable && !reached) {
             reachedSince = time;
@@ -71,6 +59,9 @@ public final class ActiveAgentCheck implements Runnable {
         takeoverAllowed = reachable
                 && (time - reachedSince) / 1_000_000
                         >= leases.rules().longestGrant(decisions.log().view());
+        if (before != takeoverAllowed) {
+            onChange.run();
+        }
     }
 
     private record NodeResponse(NodeDescribed described) {}

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.peer;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Probes the primary's agent several times per lease. After a Kafka stall, the failover service does not wait for
 /// a primary that the voters cannot reach (rule F1a). The result never ends a lease.
-public final class PrimaryWatch implements Runnable {
+public final class PrimaryWatch {
 
     private final DecisionLogState decisions;
     private final Duration timeout;
@@ -49,16 +49,18 @@ public final class PrimaryWatch implements Runnable {
         return new Heartbeat.Sight(contact.primary(), nanos == null ? null : (System.nanoTime() - nanos) / 1_000_000);
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            ClusterView view = decisions.log().view();
-            last = view.primary()
-                    .filter(_ -> needed.test(view))
-                    .map(primary -> probe(view, primary))
-                    .orElse(null);
-            Pause.millis(timeout.toMillis() / 2);
-        }
+    public void schedule(Scheduler scheduler) {
+        scheduler
+                .every(timeout.toMillis() / 2, "probe the primary's agent", this::update)
+                .abandonedAtStop();
+    }
+
+    private void update() {
+        ClusterView view = decisions.log().view();
+        last = view.primary()
+                .filter(_ -> needed.test(view))
+                .map(primary -> probe(view, primary))
+                .orElse(null);
     }
 
     private Contact probe(ClusterView view, NodeId primary) {

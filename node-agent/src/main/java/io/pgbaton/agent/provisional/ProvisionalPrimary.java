@@ -1,6 +1,5 @@
 package io.pgbaton.agent.provisional;
 
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.decide.OfflineRules;
 import io.pgbaton.agent.decide.ProvisionalViews;
 import io.pgbaton.agent.decide.TermConsent;
@@ -18,10 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /// Lets a fenced primary resume with the consent of all other servers, and distributes a provisional view until the
 /// failover service has adopted it (rule T1). The control loop performs the promotion.
-public final class ProvisionalPrimary implements Runnable {
+public final class ProvisionalPrimary {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProvisionalPrimary.class);
-    private static final long POLL_MILLIS = 500;
 
     private final TermExchange exchange;
     private final ClusterContext cluster;
@@ -40,19 +38,11 @@ public final class ProvisionalPrimary implements Runnable {
         this.waitingSince = cluster.leases().now();
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                if (!cluster.leases().isStopping()) {
-                    emergency.serveRequest();
-                    resumeIfDue();
-                    distribute();
-                }
-            } catch (IOException | RuntimeException e) {
-                report(e.toString());
-            }
-            Pause.millis(POLL_MILLIS);
+    public void update() throws IOException {
+        if (!cluster.leases().isStopping()) {
+            emergency.serveRequest();
+            resumeIfDue();
+            distribute();
         }
     }
 

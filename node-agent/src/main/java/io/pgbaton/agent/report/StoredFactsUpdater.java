@@ -1,17 +1,16 @@
 package io.pgbaton.agent.report;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
-import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.report.ViewOffer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps this node's [StoredFacts] up to date, and offers the stored view while the decision log has none (rule O6).
-public final class StoredFactsUpdater implements Runnable {
+public final class StoredFactsUpdater {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredFactsUpdater.class);
     private static final long OFFER_EVERY_MILLIS = 5_000;
@@ -23,7 +22,6 @@ public final class StoredFactsUpdater implements Runnable {
     private final Reports reports;
     private boolean offering;
     private long offeredAt;
-    private String failure = "";
 
     public StoredFactsUpdater(
             LeaseState leases, DecisionLogState decisions, HeartbeatPublisher heartbeats, Reports reports) {
@@ -33,30 +31,17 @@ public final class StoredFactsUpdater implements Runnable {
         this.reports = reports;
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            offer();
-            store();
-            Pause.millis(leases.rules().heartbeat());
-        }
+    public void schedule(Scheduler scheduler) {
+        scheduler.every(leases.rules().heartbeat(), "store the cluster's view", this::update);
     }
 
-    private void store() {
-        try {
-            // Until the reader has caught up, its view may be older than the stored one.
-            if (decisions.isCaughtUp()) {
-                leases.facts().storeView(decisions);
-            }
-            leases.facts().storePosition(heartbeats.last().server().wal());
-            failure = "";
-        } catch (StateFileException e) {
-            String message = String.valueOf(e.getMessage());
-            if (!message.equals(failure) && !Thread.currentThread().isInterrupted()) {
-                failure = message;
-                LOG.error("{}", message);
-            }
+    private void update() {
+        offer();
+        // Until the reader has caught up, its view may be older than the stored one.
+        if (decisions.isCaughtUp()) {
+            leases.facts().storeView(decisions);
         }
+        leases.facts().storePosition(heartbeats.last().server().wal());
     }
 
     private void offer() {

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.settings;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.state.DurableFiles;
@@ -15,13 +15,14 @@ import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reloads PostgreSQL when the node's certificate, the CA certificates or the CRLs change, because PostgreSQL does
 /// not detect this itself. The last loaded state is stored in the state directory. A change made while no agent was
 /// running is therefore picked up, and an agent restart alone causes no reload.
-public final class CertificateReload implements Runnable {
+public final class CertificateReload {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
     private static final long POLL_MILLIS = 1_000;
@@ -30,6 +31,8 @@ public final class CertificateReload implements Runnable {
     private final ServerContext server;
     private final LiveCredentials credentials;
     private final Path loadedRecord;
+    private @Nullable Credentials loaded;
+    private boolean failing;
 
     public CertificateReload(ServerContext server, LiveCredentials credentials) {
         this.server = server;
@@ -37,26 +40,31 @@ public final class CertificateReload implements Runnable {
         this.loadedRecord = server.state().path().resolve("certificates");
     }
 
-    @Override
-    public void run() {
-        String loaded = readLoaded();
-        while (!Thread.currentThread().isInterrupted()) {
-            String current = signatures(credentials.current());
-            // Reload with a signal: a server with an expired certificate may reject all connections.
-            if (!current.equals(loaded) && server.observer().last().state() == ServerState.RUNNING) {
-                Postgres.Outcome reloaded = server.postgres().reload();
-                if (reloaded.done()) {
-                    loaded = current;
-                    loadedRecord(current);
-                } else {
-                    LOG.warn(
-                            "Failed to reload PostgreSQL after a certificate change; it still uses the previous certificates. Will retry: {}",
-                            reloaded.message());
-                    Pause.millis(RETRY_MILLIS);
-                }
-            }
-            Pause.millis(POLL_MILLIS);
+    public void schedule(Scheduler scheduler) {
+        scheduler
+                .every(
+                        () -> failing ? RETRY_MILLIS : POLL_MILLIS,
+                        "reload PostgreSQL after a certificate change; it still uses the previous certificates",
+                        this::check)
+                .abandonedAtStop();
+    }
+
+    /// Reloads with a signal, because a server with an expired certificate may reject all connections.
+    private void check() throws IOException {
+        Credentials current = credentials.current();
+        if (current.equals(loaded) || server.observer().last().state() != ServerState.RUNNING) {
+            return;
         }
+        String signatures = signatures(current);
+        if (!signatures.equals(readLoaded())) {
+            Postgres.Outcome reloaded = server.postgres().reload();
+            failing = !reloaded.done();
+            if (failing) {
+                throw new IOException(reloaded.message());
+            }
+            loadedRecord(signatures);
+        }
+        loaded = current;
     }
 
     /// A signature covers the entire content of its certificate or CRL.

@@ -1,7 +1,5 @@
 package io.pgbaton.agent.slots;
 
-import io.pgbaton.agent.concurrent.LogThrottle;
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ClusterContext;
@@ -11,41 +9,33 @@ import io.pgbaton.contracts.decision.Phase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The thread that serves the slots of backup tools and subscribers. It sends no query if there are none.
-public record ConsumerSlots(ServerContext server, ClusterContext cluster, ReplicationSlots local) implements Runnable {
+/// Serves the slots of backup tools and subscribers. It sends no query if there are none.
+public final class ConsumerSlots {
+    private final ServerContext server;
+    private final ClusterContext cluster;
+    private final PermanentSlots permanent;
+    private final SubscriberPositions subscribers;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConsumerSlots.class);
+    public ConsumerSlots(ServerContext server, ClusterContext cluster, ReplicationSlots local) {
+        this.server = server;
+        this.cluster = cluster;
+        this.permanent = new PermanentSlots(server, cluster.decisions(), local);
+        this.subscribers = new SubscriberPositions(server, local, cluster.events());
+    }
 
-    @Override
-    public void run() {
-        PermanentSlots permanent = new PermanentSlots(server, cluster.decisions(), local);
-        SubscriberPositions subscribers = new SubscriberPositions(server, local, cluster.events());
-        LogThrottle warnings = new LogThrottle();
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                Observation last = server.observer().last();
-                ServerStatus status = last.status();
-                if (status != null
-                        && cluster.decisions().isCaughtUp()
-                        && !server.state().isDetached()) {
-                    subscribers.check(status);
-                    ClusterView view = cluster.decisions().log().view();
-                    if (view.phase() instanceof Phase.Steady
-                            && Objects.equals(last.systemId(), view.reign().systemId())) {
-                        permanent.update(view);
-                    }
-                }
-            } catch (SQLException | IOException e) {
-                if (warnings.isDue()) {
-                    LOG.warn(
-                            "Failed to update the permanent and logical replication slots: {}",
-                            ServerContext.oneLine(e));
-                }
+    public void update() throws SQLException, IOException {
+        Observation last = server.observer().last();
+        ServerStatus status = last.status();
+        if (status != null
+                && cluster.decisions().isCaughtUp()
+                && !server.state().isDetached()) {
+            subscribers.check(status);
+            ClusterView view = cluster.decisions().log().view();
+            if (view.phase() instanceof Phase.Steady
+                    && Objects.equals(last.systemId(), view.reign().systemId())) {
+                permanent.update(view);
             }
-            Pause.millis(1_000);
         }
     }
 }

@@ -34,9 +34,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps copies of the primary's `failover_slots` on a PostgreSQL 16 standby, by executing [SlotCopyStep]s. It has a
-/// dedicated thread, because creating a slot waits for the primary.
-public final class LogicalSlotCopies implements Runnable {
+/// Keeps copies of the primary's `failover_slots` on a PostgreSQL 16 standby, by executing [SlotCopyStep]s. Creating
+/// a slot can block, because it waits for the primary.
+public final class LogicalSlotCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogicalSlotCopies.class);
     private static final long INTERVAL_MILLIS = 1_000;
@@ -71,20 +71,13 @@ public final class LogicalSlotCopies implements Runnable {
                 : List.of();
     }
 
-    @Override
-    public void run() {
-        boolean enabled =
-                !server.config().server().replication().failoverSlots().isEmpty();
-        while (enabled && !Thread.currentThread().isInterrupted()) {
-            try {
-                synchronize();
-            } catch (SQLException | IOException e) {
-                closeAll();
-                warn(ServerContext.oneLine(e));
-            }
-            Pause.millis(INTERVAL_MILLIS);
+    public void update() throws SQLException, IOException {
+        try {
+            synchronize();
+        } catch (SQLException | IOException e) {
+            closeAll();
+            throw e;
         }
-        closeAll();
     }
 
     private void warn(String failure) {

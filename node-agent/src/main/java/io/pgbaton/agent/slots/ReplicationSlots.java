@@ -1,6 +1,5 @@
 package io.pgbaton.agent.slots;
 
-import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.PatroniSlots;
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /// Creates and drops replication slots to match the view, and tracks how much WAL the slots and the archiver retain
 /// (rule R3). It has a dedicated thread, so that no move waits for it.
-public final class ReplicationSlots implements Runnable {
+public final class ReplicationSlots {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationSlots.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -105,19 +104,15 @@ public final class ReplicationSlots implements Runnable {
         return readiness;
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            archiveReady = server.directory().archiveReady().orElse(null);
-            boolean responding = server.observer().last().state() == ServerState.RUNNING
-                    && server.observer().last().status() != null;
-            if (responding && decisions.isCaughtUp() && !server.state().isDetached()) {
-                reconcile();
-            } else {
-                readiness = null;
-                closeSession();
-            }
-            Pause.millis(INTERVAL.toMillis());
+    public void update() {
+        archiveReady = server.directory().archiveReady().orElse(null);
+        boolean responding = server.observer().last().state() == ServerState.RUNNING
+                && server.observer().last().status() != null;
+        if (responding && decisions.isCaughtUp() && !server.state().isDetached()) {
+            reconcile();
+        } else {
+            readiness = null;
+            closeSession();
         }
     }
 

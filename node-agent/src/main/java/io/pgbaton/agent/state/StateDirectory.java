@@ -148,6 +148,14 @@ public final class StateDirectory implements AutoCloseable {
         return InstallationFile.existsIn(path) && Objects.equals(locked, lockFile(path));
     }
 
+    /// Restores the directory if it was emptied. Otherwise the next agent would have a new installation ID (rule D2),
+    /// and a primary would have to wait for it to take over.
+    public void repair(Runnable persistState) throws IOException {
+        if (!isWhole() && reclaim(persistState)) {
+            LOG.warn("The state directory {} was emptied; restored its files from memory", path);
+        }
+    }
+
     /// Locks and restores a directory that was emptied, so that the next agent keeps the installation ID.
     /// `persistState` runs first, because a known installation that has lost its promises could break them.
     ///

@@ -2,7 +2,7 @@ package io.pgbaton.agent.task;
 
 import io.pgbaton.agent.access.ManagedAccess;
 import io.pgbaton.agent.access.PasswordRotation;
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.peer.PeerHttp;
@@ -23,10 +23,8 @@ import java.util.Optional;
 
 /// Validates operations, executes this node's share of their steps, and catches up with the changes of client access
 /// and passwords that it has missed. Every step can be repeated.
-public final class TaskSteps implements Runnable {
+public final class TaskSteps {
 
-    private static final long BUSY_POLL_MILLIS = 200;
-    private static final long IDLE_POLL_MILLIS = 1_000;
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(60);
 
     private final ServerContext server;
@@ -88,32 +86,36 @@ public final class TaskSteps implements Runnable {
         });
     }
 
-    @Override
-    public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            ClusterView view = decisions.log().view();
-            OperationTask task = view.policy().managedState().task();
-            if (task != null
-                    && decisions.isCaughtUp()
-                    && view.phase() instanceof Phase.Steady
-                    && !server.state().isDetached()) {
-                boolean running = server.isManagedAndRunning(view);
-                if (!isAwaited(task, view)) {
-                    answer = Optional.empty();
-                } else if (running
-                        && answer.filter(last -> last.token().equals(task.token()))
-                                .isEmpty()) {
-                    Optional<String> problem = problemOf(() -> execute(task, view));
-                    if (Thread.currentThread().isInterrupted()) {
-                        return;
-                    }
-                    answer = Optional.of(new Fitness.Answer(task.token(), problem.orElse(null)));
-                    publish.run();
-                }
-                maintain(view, running);
-            }
-            Pause.millis(task != null && task.work() != null ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS);
+    /// Returns the time between checks, which is short while an operation waits for a step.
+    public long pollMillis() {
+        return decisions.log().view().policy().managedState().task() instanceof OperationTask task
+                        && task.work() != null
+                ? Scheduler.TICK_MILLIS
+                : 1_000;
+    }
+
+    public void update() {
+        ClusterView view = decisions.log().view();
+        OperationTask task = view.policy().managedState().task();
+        if (task == null
+                || !decisions.isCaughtUp()
+                || !(view.phase() instanceof Phase.Steady)
+                || server.state().isDetached()) {
+            return;
         }
+        boolean running = server.isManagedAndRunning(view);
+        if (!isAwaited(task, view)) {
+            answer = Optional.empty();
+        } else if (running
+                && answer.filter(last -> last.token().equals(task.token())).isEmpty()) {
+            Optional<String> problem = problemOf(() -> execute(task, view));
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            answer = Optional.of(new Fitness.Answer(task.token(), problem.orElse(null)));
+            publish.run();
+        }
+        maintain(view, running);
     }
 
     /// Changes of parameters have their own report.

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.tls;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.credentials.Credentials;
 import io.pgbaton.credentials.Identity;
@@ -21,7 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// Provides this agent's certificate and identifies TLS peers. It uses the credentials last loaded by [#watch], so
+/// Provides this agent's certificate and identifies TLS peers. It uses the credentials last loaded by [#schedule], so
 /// no connection waits for the disk.
 public final class FleetTls {
 
@@ -69,15 +69,16 @@ public final class FleetTls {
         }
     }
 
-    /// Reloads changed credentials until interrupted.
-    public void watch() {
-        while (!Thread.currentThread().isInterrupted()) {
-            Credentials now = live.current();
-            if (!now.equals(trusted.credentials())) {
-                trusted = TrustState.by(now);
-            }
-            Pause.millis(RELOAD_MILLIS);
-        }
+    /// Reloads changed credentials periodically.
+    public void schedule(Scheduler scheduler) {
+        scheduler
+                .every(RELOAD_MILLIS, "reload the credentials", () -> {
+                    Credentials now = live.current();
+                    if (!now.equals(trusted.credentials())) {
+                        trusted = TrustState.by(now);
+                    }
+                })
+                .abandonedAtStop();
     }
 
     /// Returns a key manager for servers that presents the current certificate at each handshake.

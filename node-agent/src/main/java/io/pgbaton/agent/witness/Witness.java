@@ -1,6 +1,7 @@
 package io.pgbaton.agent.witness;
 
 import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.decide.DecisionLog;
@@ -54,6 +55,7 @@ public final class Witness implements AutoCloseable {
 
     private final AgentConfig config;
     private final WakeUp wakeUp = new WakeUp();
+    private final Scheduler scheduler = new Scheduler();
     private final StateDirectory state;
     private final DecisionLogState decisions;
     private final LeaseState leases;
@@ -114,13 +116,13 @@ public final class Witness implements AutoCloseable {
                         Events.Content.succeeded(
                                 "Agent of witness " + config.node().name() + " started"));
         kafka.startReports();
-        kafka.startOthers();
+        kafka.startOthers(scheduler);
         http.start();
-        tls.ifPresent(fleetTls -> run("credentials", fleetTls::watch));
+        tls.ifPresent(fleetTls -> fleetTls.schedule(scheduler));
         run("heart", this::sendHeartbeats);
-        run("primary", watch);
+        watch.schedule(scheduler);
         run("vote", this::vote);
-        run("memory", new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()));
+        new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()).schedule(scheduler);
     }
 
     private void vote() {
@@ -208,6 +210,7 @@ public final class Witness implements AutoCloseable {
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);
+        scheduler.stop();
         http.close();
         kafka.events()
                 .emit(

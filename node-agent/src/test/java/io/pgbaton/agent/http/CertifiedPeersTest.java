@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.tls.FleetCertificates;
@@ -46,7 +47,7 @@ class CertifiedPeersTest {
     @BeforeAll
     void serve() throws IOException {
         ServedNode node = new ServedNode(directory, "credentials = '" + own.path() + "'");
-        node.tls.ifPresent(tls -> Thread.ofVirtual().start(tls::watch));
+        node.tls.ifPresent(tls -> tls.schedule(new Scheduler()));
         served = Optional.of(node);
     }
 
