@@ -23,6 +23,7 @@ import io.pgbaton.agent.http.RoutingState;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseStore;
+import io.pgbaton.agent.move.Assignments;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ParameterSync;
@@ -142,6 +143,7 @@ final class Agent implements AutoCloseable {
         this.probes = new ServerProbes(
                 prepared,
                 state,
+                new Assignments(config, state, decisions, leases),
                 () -> leases.facts()
                         .view()
                         .map(view -> view.policy().overrides())
@@ -149,7 +151,7 @@ final class Agent implements AutoCloseable {
         this.server = probes.server();
         this.observer = server.observer();
         this.slots = new ReplicationSlots(server, decisions);
-        this.standbyCluster = new StandbyCluster(server, decisions, durable, this::describe);
+        this.standbyCluster = new StandbyCluster(server, decisions, this::describe);
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
         this.parameters = new ParameterSync(server, decisions, slots, this::publishAndDescribe);
         this.tasks = new TaskSteps(server, decisions, slots, peers, this::describe);

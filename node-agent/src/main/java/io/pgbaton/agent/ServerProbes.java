@@ -9,6 +9,7 @@ import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.agent.health.StateDirectoryCheck;
 import io.pgbaton.agent.health.StorageCheck;
 import io.pgbaton.agent.health.WriteProbe;
+import io.pgbaton.agent.move.Assignments;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.EnglishLogRetry;
@@ -32,7 +33,8 @@ final class ServerProbes {
     private final ConninfoProbe conninfo;
     private final StartSettings startSettings;
 
-    ServerProbes(PreparedAgent prepared, StateDirectory state, Supplier<PolicyOverrides> policy) {
+    ServerProbes(
+            PreparedAgent prepared, StateDirectory state, Assignments assignments, Supplier<PolicyOverrides> policy) {
         AgentConfig config = prepared.config();
         DataDirectory directory = prepared.directory();
         PostgresPrograms programs = prepared.programs();
@@ -61,7 +63,7 @@ final class ServerProbes {
                         .orElse(config.timing().write()));
         observer.watch(writes);
         this.conninfo = new ConninfoProbe(postgres, observer::last);
-        this.server = new ServerContext(config, postgres, directory, observer, state);
+        this.server = new ServerContext(config, postgres, directory, observer, state, assignments);
     }
 
     ServerContext server() {

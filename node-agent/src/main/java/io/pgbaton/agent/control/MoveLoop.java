@@ -3,12 +3,12 @@ package io.pgbaton.agent.control;
 import io.pgbaton.agent.archive.ArchiveCatchUp;
 import io.pgbaton.agent.archive.ArchiveHandover;
 import io.pgbaton.agent.concurrent.WakeUp;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.DecisionLog;
-import io.pgbaton.agent.decide.DetachRules;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
+import io.pgbaton.agent.decide.NodeMode;
 import io.pgbaton.agent.decide.Reconciler;
-import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.failover.CommitQuorum;
 import io.pgbaton.agent.failover.ElectionResponder;
 import io.pgbaton.agent.failover.Fencing;
@@ -20,12 +20,10 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
 import io.pgbaton.agent.lease.LeaseClock;
-import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.patroni.PatroniProcess;
 import io.pgbaton.agent.rejoin.StandbyMoves;
 import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.agent.state.StateFileException;
@@ -35,7 +33,6 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -152,26 +149,17 @@ public final class MoveLoop {
             // Create the scope before observing, so that any later decision preempts the move.
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.expireOldRequests();
-            if (awaitsPatroni()) {
-                messages.log(new Move.Stay("Patroni is running; waiting for it to stop"));
-                return POLL_MILLIS;
+            MoveSituation situation = situation();
+            Move move = Reconciler.next(situation);
+            messages.log(move);
+            standbyCluster.maintain();
+            if (!situation.mode().controlsServer() || move instanceof Move.Detach) {
+                requiredSettings.suspend();
+                return move instanceof Move.Stay ? POLL_MILLIS : after(move, execute(move, scope));
             }
-            if (!standbyCluster.maintain()) {
+            if (situation.mode() != NodeMode.EXTERNAL) {
                 catchUp.finishIfStreaming(server.observer().last());
             }
-            MoveSituation situation = situation();
-            Optional<Move> unmanaged =
-                    DetachRules.next(situation, server.state().isDetached());
-            if (unmanaged.isPresent()) {
-                messages.log(unmanaged.get());
-                requiredSettings.suspend();
-                return unmanaged.get() instanceof Move.Stay
-                        ? POLL_MILLIS
-                        : after(unmanaged.get(), execute(unmanaged.get(), scope));
-            }
-            Move next = Reconciler.next(situation);
-            Move move = cluster.leases().isStopping() ? ShutdownRules.restrict(next) : next;
-            messages.log(move);
             if (!(move instanceof Move.Refuse)) {
                 requiredSettings.enforce();
             }
@@ -198,16 +186,6 @@ public final class MoveLoop {
             LOG.error("Unexpected error in the control loop: {}", e.toString(), e);
             return 1_000;
         }
-    }
-
-    /// Applies only before the agent takes control. Afterward, it must always be able to fence the server.
-    private boolean awaitsPatroni() {
-        ClusterView view = cluster.decisions().log().view();
-        boolean takingControl = server.state().isDetached()
-                ? view.policy().detached() == null
-                : cluster.durable().current().equals(NodeState.NEW);
-        return takingControl
-                && PatroniProcess.managing(server.directory().path()).isPresent();
     }
 
     /// Resets the record of reported failures when the node has recovered or an operator makes a new request.
@@ -249,7 +227,9 @@ public final class MoveLoop {
         MoveSituation.Upstream upstream = new MoveSituation.Upstream(
                 standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         long now = cluster.leases().now();
+        Assignment assignment = server.assignments().forMove(log, caughtUp);
         return new MoveSituation(
+                assignment.mode(),
                 log,
                 cluster.durable().current(),
                 new MoveSituation.Lease(
@@ -271,9 +251,8 @@ public final class MoveLoop {
                                 ? server.state().cloned()
                                 : null,
                         server.state().installation(),
-                        cluster.decisions().isOffline()
-                                ? cluster.leases().facts().view().orElse(null)
-                                : null));
+                        caughtUp || assignment.view().version() == 0 ? null : assignment.view()),
+                cluster.leases().isStopping());
     }
 
     /// Returns zero for a standby that is not expected to stream yet: a restarted delayed standby, or one that is

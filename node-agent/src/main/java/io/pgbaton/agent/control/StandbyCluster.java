@@ -3,6 +3,7 @@ package io.pgbaton.agent.control;
 import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.NodeMode;
 import io.pgbaton.agent.decide.StandbyClusterRules;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
@@ -10,7 +11,6 @@ import io.pgbaton.agent.postgres.RemoteSession;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -42,18 +42,17 @@ public final class StandbyCluster {
 
     private final ServerContext server;
     private final DecisionLogState decisions;
-    private final DurableNodeState durable;
+
     private final Runnable onChange;
     private final Map<Conninfo, RemoteSession> sessions = new HashMap<>();
     private final LogThrottle warnings = new LogThrottle();
     private long checkedAt = System.nanoTime() - INTERVAL_NANOS;
     private long leaderSeenAt = System.nanoTime();
 
-    public StandbyCluster(
-            ServerContext server, DecisionLogState decisions, DurableNodeState durable, Runnable onChange) {
+    public StandbyCluster(ServerContext server, DecisionLogState decisions, Runnable onChange) {
         this.server = server;
         this.decisions = decisions;
-        this.durable = durable;
+
         this.onChange = onChange;
     }
 
@@ -61,7 +60,7 @@ public final class StandbyCluster {
         return server.config()
                 .server()
                 .external()
-                .filter(_ -> StandbyClusterRules.applies(decisions.log().view(), durable.current()));
+                .filter(_ -> server.assignment().mode() == NodeMode.EXTERNAL);
     }
 
     /// Returns null unless this node follows an external source.
@@ -88,21 +87,15 @@ public final class StandbyCluster {
         }
     }
 
-    /// Returns whether this node follows an external source.
-    boolean maintain() {
+    void maintain() {
         Optional<AgentConfig.ExternalSource> source = source();
         if (source.isEmpty()) {
             sessions.values().forEach(RemoteSession::close);
-            return false;
+            return;
         }
         Observation last = server.observer().last();
         boolean down = last.state() == ServerState.STOPPED || last.state() == ServerState.CRASHED;
-        // Until the whole log is read, a removal may be followed by a registration.
-        boolean certain = decisions.isCaughtUp() || decisions.log().view().version() == 0;
-        if (certain
-                && (down || last.runsAs(Role.STANDBY))
-                && !server.state().isDetached()
-                && System.nanoTime() - checkedAt >= INTERVAL_NANOS) {
+        if ((down || last.runsAs(Role.STANDBY)) && System.nanoTime() - checkedAt >= INTERVAL_NANOS) {
             try {
                 update(source.get(), down);
             } catch (SQLException | IOException e) {
@@ -112,7 +105,6 @@ public final class StandbyCluster {
             }
             checkedAt = System.nanoTime();
         }
-        return true;
     }
 
     private void update(AgentConfig.ExternalSource source, boolean down) throws SQLException, IOException {

@@ -7,15 +7,16 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.Optional;
 
-/// Pure rules for detaching a node and attaching it again (rule C3). They take precedence over the [Reconciler].
-public final class DetachRules {
+/// Pure rules for detaching a node and attaching it again (rule C3). They precede all other moves.
+final class DetachRules {
 
     private static final Move UNMANAGED = new Move.Stay("the cluster is detached");
 
     private DetachRules() {}
 
-    /// Returns empty if the node is managed and stays so. `detached` is its stored state.
-    public static Optional<Move> next(MoveSituation situation, boolean detached) {
+    /// Returns empty if the node is managed and stays so.
+    static Optional<Move> next(MoveSituation situation) {
+        boolean detached = situation.mode() == NodeMode.DETACHED;
         DecisionLog log = situation.log();
         ClusterPolicy.Detached wanted = log.view().policy().detached();
         if (!situation.history().caughtUp()

@@ -11,15 +11,20 @@ import io.pgbaton.contracts.report.ServerState;
 import org.jspecify.annotations.Nullable;
 
 /// A snapshot of all inputs that decide the next move.
-public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Server server, AgentHistory history) {
+///
+/// @param stopping whether the guard has been asked to stop (rule F13)
+public record MoveSituation(
+        NodeMode mode,
+        DecisionLog log,
+        NodeState state,
+        Lease lease,
+        Server server,
+        AgentHistory history,
+        boolean stopping) {
 
     /// The lease, and the time of the snapshot on the lease's clock. `granted` is whether a grant that this node
     /// gave is still active.
     public record Lease(LeaseClock clock, long now, boolean granted) {
-
-        public Lease(LeaseClock clock, long now) {
-            this(clock, now, false);
-        }
 
         boolean isValid() {
             return clock.isValid(now);
@@ -46,19 +51,6 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
             Upstream upstream,
             boolean responsive,
             boolean restoring) {
-
-        public Server(
-                ServerState state,
-                @Nullable Role role,
-                @Nullable SystemId systemId,
-                Upstream upstream,
-                boolean responsive) {
-            this(state, role, systemId, upstream, responsive, false);
-        }
-
-        public Server(ServerState state, @Nullable Role role, @Nullable SystemId systemId, Upstream upstream) {
-            this(state, role, systemId, upstream, true);
-        }
 
         boolean is(Role expected) {
             return role == expected;
@@ -87,44 +79,5 @@ public record MoveSituation(DecisionLog log, NodeState state, Lease lease, Serve
             long fencedMillisAgo,
             @Nullable RequestId cloned,
             @Nullable String installation,
-            @Nullable ClusterView offlineView) {
-
-        public AgentHistory(
-                boolean caughtUp,
-                boolean rebuildIncomplete,
-                long answeredFreezes,
-                boolean cloneAllowed,
-                long fencedMillisAgo,
-                @Nullable RequestId cloned,
-                @Nullable String installation) {
-            this(
-                    caughtUp,
-                    rebuildIncomplete,
-                    answeredFreezes,
-                    cloneAllowed,
-                    fencedMillisAgo,
-                    cloned,
-                    installation,
-                    null);
-        }
-
-        public AgentHistory(
-                boolean caughtUp,
-                boolean rebuildIncomplete,
-                long answeredFreezes,
-                boolean cloneAllowed,
-                long fencedMillisAgo) {
-            this(caughtUp, rebuildIncomplete, answeredFreezes, cloneAllowed, fencedMillisAgo, null);
-        }
-
-        public AgentHistory(
-                boolean caughtUp,
-                boolean rebuildIncomplete,
-                long answeredFreezes,
-                boolean cloneAllowed,
-                long fencedMillisAgo,
-                @Nullable RequestId cloned) {
-            this(caughtUp, rebuildIncomplete, answeredFreezes, cloneAllowed, fencedMillisAgo, cloned, null);
-        }
-    }
+            @Nullable ClusterView offlineView) {}
 }

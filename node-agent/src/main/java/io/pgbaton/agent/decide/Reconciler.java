@@ -39,7 +39,11 @@ public final class Reconciler {
     }
 
     public static Move next(MoveSituation situation) {
-        return new Reconciler(situation).next();
+        if (situation.mode() == NodeMode.WAITING_FOR_PATRONI) {
+            return new Move.Stay("Patroni is running; waiting for it to stop");
+        }
+        Move move = DetachRules.next(situation).orElseGet(() -> new Reconciler(situation).next());
+        return situation.stopping() ? ShutdownRules.restrict(move) : move;
     }
 
     private Move next() {

@@ -29,7 +29,7 @@ public final class ShutdownRules {
     }
 
     /// Replaces a move that the shutdown would interrupt.
-    public static Move restrict(Move move) {
+    static Move restrict(Move move) {
         return move instanceof Move.Start || move instanceof Move.Rejoin || move instanceof Move.Clone
                 ? new Move.Stay("shutting down")
                 : move;

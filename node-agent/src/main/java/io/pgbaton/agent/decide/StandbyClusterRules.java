@@ -16,7 +16,7 @@ public final class StandbyClusterRules {
     private StandbyClusterRules() {}
 
     /// A node that has been in a term must not return to the old source if the decision log is lost.
-    public static boolean applies(ClusterView view, NodeState state) {
+    static boolean applies(ClusterView view, NodeState state) {
         return view.primary().isEmpty() && (view.wasRemoved() || !state.term().isAbove(Term.NONE));
     }
 

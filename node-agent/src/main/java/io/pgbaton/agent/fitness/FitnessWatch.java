@@ -127,7 +127,7 @@ public final class FitnessWatch {
     /// The last result outlasts a failure, because the election needs it.
     private void inspectIfDue(boolean requested) {
         ClusterView view = decisions.log().view();
-        if (!decisions.isCaughtUp() || !server.isManagedAndRunning(view)) {
+        if (!server.isManagedAndRunning()) {
             if (view.phase() instanceof Phase.Steady
                     && !view.isPrimary(server.config().node().id())) {
                 result = new Fitness(

@@ -94,7 +94,7 @@ public final class RoleHooks {
                 && role.kind() == RoleChange.Kind.PRIMARY
                 && System.nanoTime() - finishedAt >= REPEAT_NANOS
                 && cluster.leases().isValid()
-                && !server.state().isDetached()
+                && server.assignment().mode().controlsServer()
                 && !isObsolete(role)) {
             runAndReport(role, true);
         }
@@ -109,7 +109,8 @@ public final class RoleHooks {
 
     private void watch() {
         boolean leased = cluster.leases().isValid();
-        if (server.state().isDetached() || leased != cluster.leases().isValid()) {
+        if (!server.assignment().mode().controlsServer()
+                || leased != cluster.leases().isValid()) {
             return;
         }
         Observation seen = server.observer().last();

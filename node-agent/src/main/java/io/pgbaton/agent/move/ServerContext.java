@@ -1,23 +1,28 @@
 package io.pgbaton.agent.move;
 
 import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
+import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
-import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.sql.SQLException;
-import java.util.Objects;
+import java.util.Optional;
 
 /// The server-related dependencies of a move: the local server, its directories and its observer.
 public record ServerContext(
-        AgentConfig config, Postgres postgres, DataDirectory directory, Observer observer, StateDirectory state) {
+        AgentConfig config,
+        Postgres postgres,
+        DataDirectory directory,
+        Observer observer,
+        StateDirectory state,
+        Assignments assignments) {
 
     public AgentConfig.Timeouts timeouts() {
         return config.timing().timeouts();
@@ -28,19 +33,26 @@ public record ServerContext(
         return observer.isRestoring();
     }
 
-    /// Whether background work may use the server. Such work stays out of elections, and leaves the server of another
-    /// cluster or another agent alone (rule D2).
-    public boolean isManagedAndRunning(ClusterView view) {
+    public Assignment assignment() {
+        return assignments.current();
+    }
+
+    /// Returns the status of a server that responds, unless it is being restored or `assignment` does not cover it.
+    public Optional<ServerStatus> statusUnder(Assignment assignment) {
         Observation last = observer.last();
-        return view.phase() instanceof Phase.Steady
-                && last.state() == ServerState.RUNNING
-                && last.status() != null
-                && !isRestoring()
-                && !state.isDetached()
-                && Objects.equals(last.systemId(), view.reign().systemId())
-                && view.member(config.node().id())
-                        .filter(member -> Objects.equals(member.profile().installation(), state.installation()))
-                        .isPresent();
+        return Optional.ofNullable(last.status())
+                .filter(_ -> last.state() == ServerState.RUNNING
+                        && assignment.covers(last.systemId(), state.installation())
+                        && !isRestoring());
+    }
+
+    /// Whether operations and inspections may use the server. They stay out of elections.
+    public boolean isManagedAndRunning() {
+        Assignment assignment = assignment();
+        return assignment.mode().followsCurrentView()
+                && assignment.isSteady()
+                && assignment.view().member(assignment.self()).isPresent()
+                && statusUnder(assignment).isPresent();
     }
 
     /// Reloads the configuration. A new session shows that the postmaster has handled the signal.

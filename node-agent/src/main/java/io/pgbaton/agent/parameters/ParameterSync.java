@@ -64,13 +64,9 @@ public final class ParameterSync {
     public void update() throws IOException, SQLException {
         ClusterView view = decisions.log().view();
         OperationTask task = view.policy().managedState().task();
-        if (task != null && decisions.isCaughtUp() && isManagedAndRunning()) {
+        if (task != null && server.isManagedAndRunning()) {
             update(view, task);
         }
-    }
-
-    private boolean isManagedAndRunning() {
-        return server.isManagedAndRunning(decisions.log().view());
     }
 
     private void update(ClusterView view, OperationTask task) throws IOException, SQLException {
@@ -97,7 +93,7 @@ public final class ParameterSync {
                         || !parameters.outstanding().isEmpty());
         processed = null;
         clearPendingRestarts(parameters.outstanding(), inputs.pendingRestart());
-        Optional<String> problem = parameters.apply(this::isManagedAndRunning);
+        Optional<String> problem = parameters.apply(server::isManagedAndRunning);
         if (needsReload && problem.isEmpty()) {
             server.reloadAndWait();
         }

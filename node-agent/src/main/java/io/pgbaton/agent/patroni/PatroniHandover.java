@@ -77,8 +77,9 @@ public final class PatroniHandover {
     }
 
     private void update(RemoteSession upstream) {
-        boolean found = (views.get().primary().isEmpty() || server.state().isDetached())
-                && PatroniProcess.managing(server.directory().path()).isPresent();
+        boolean found =
+                (views.get().primary().isEmpty() || !server.assignment().mode().controlsServer())
+                        && PatroniProcess.managing(server.directory().path()).isPresent();
         if (found != running) {
             running = found;
             onChange.run();

@@ -3,13 +3,13 @@ package io.pgbaton.agent.task;
 import io.pgbaton.agent.access.ManagedAccess;
 import io.pgbaton.agent.access.PasswordRotation;
 import io.pgbaton.agent.concurrent.Scheduler;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationTask;
@@ -73,7 +73,7 @@ public final class TaskSteps {
     /// Returns why this node rejects the operation. A node that is down validates it when it applies it.
     public Optional<String> validate(Operation operation) {
         ClusterView view = decisions.log().view();
-        if (!server.isManagedAndRunning(view)) {
+        if (!server.isManagedAndRunning()) {
             return Optional.empty();
         }
         return problemOf(() -> switch (operation.action()) {
@@ -95,15 +95,13 @@ public final class TaskSteps {
     }
 
     public void update() {
-        ClusterView view = decisions.log().view();
+        Assignment assignment = server.assignment();
+        ClusterView view = assignment.view();
         OperationTask task = view.policy().managedState().task();
-        if (task == null
-                || !decisions.isCaughtUp()
-                || !(view.phase() instanceof Phase.Steady)
-                || server.state().isDetached()) {
+        if (task == null || !assignment.mode().followsCurrentView() || !assignment.isSteady()) {
             return;
         }
-        boolean running = server.isManagedAndRunning(view);
+        boolean running = server.isManagedAndRunning();
         if (!isAwaited(task, view)) {
             answer = Optional.empty();
         } else if (running

@@ -6,6 +6,7 @@ import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Lineage;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
+import io.pgbaton.agent.decide.NodeMode;
 import io.pgbaton.agent.decide.PromotionStep;
 import io.pgbaton.agent.decide.Reconciler;
 import io.pgbaton.agent.failover.ElectionResponder;
@@ -215,11 +216,13 @@ public final class FailoverWarmUp {
 
     private void move(ServerState state, Role role) {
         MoveSituation situation = new MoveSituation(
+                NodeMode.MANAGED,
                 log,
                 leases.durable().current(),
-                new MoveSituation.Lease(leases.lease(), leases.now()),
-                new MoveSituation.Server(state, role, SYSTEM, MoveSituation.Upstream.NONE),
-                new MoveSituation.AgentHistory(true, false, 0, true, fencedMillisAgo));
+                new MoveSituation.Lease(leases.lease(), leases.now(), false),
+                new MoveSituation.Server(state, role, SYSTEM, MoveSituation.Upstream.NONE, true, false),
+                new MoveSituation.AgentHistory(true, false, 0, true, fencedMillisAgo, null, null, null),
+                false);
         Move next = Reconciler.next(situation);
         trace.add(next.getClass().getSimpleName());
     }

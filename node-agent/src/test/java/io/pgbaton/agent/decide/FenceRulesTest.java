@@ -51,8 +51,7 @@ class FenceRulesTest {
         Situations steady = Situations.atTerm(5).steady(5, 2).leased(5, 2_000);
         assertThat(steady.serverIs(ServerState.NO_DATA, Role.PRIMARY).next())
                 .isEqualTo(new Move.Fence(new Term(5), Move.ShutdownMode.AT_ONCE, "PostgreSQL is down"));
-        MoveSituation.Server unseen =
-                new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE);
+        MoveSituation.Server unseen = Situations.serverOf(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE);
         assertThat(steady.server(unseen).next()).isInstanceOf(Move.Stay.class);
     }
 
@@ -145,7 +144,7 @@ class FenceRulesTest {
         assertThat(due.serverIs(ServerState.RUNNING, Role.PRIMARY).next()).isEqualTo(fence);
         assertThat(due.serverIs(ServerState.RUNNING, Role.STANDBY).next()).isEqualTo(fence);
         assertThat(due.serverIs(ServerState.HUNG, Role.PRIMARY).next()).isEqualTo(fence);
-        assertThat(due.past(new MoveSituation.AgentHistory(false, false, 0, true, Long.MAX_VALUE))
+        assertThat(due.past(Situations.historyOf(false, false, 0, true, Long.MAX_VALUE))
                         .next())
                 .isEqualTo(fence);
         assertThat(due.leased(5, Situations.RULES.actBefore() + 1)

@@ -32,7 +32,7 @@ class ReconcilerTest {
         Situations unread = Situations.atTerm(4)
                 .steady(5, 1)
                 .serverIs(ServerState.CRASHED, Role.PRIMARY)
-                .past(new MoveSituation.AgentHistory(false, false, 0, true, Long.MAX_VALUE));
+                .past(Situations.historyOf(false, false, 0, true, Long.MAX_VALUE));
         assertThat(unread.next()).isInstanceOf(Move.Stay.class);
     }
 
@@ -40,7 +40,7 @@ class ReconcilerTest {
     void refusesForeignDataDirectory() {
         Situations foreign = Situations.atTerm(0)
                 .steady(5, 1)
-                .server(new MoveSituation.Server(
+                .server(Situations.serverOf(
                         ServerState.RUNNING, Role.PRIMARY, new SystemId("99"), MoveSituation.Upstream.NONE));
         assertThat(foreign.next()).isInstanceOf(Move.Refuse.class);
     }
@@ -48,8 +48,7 @@ class ReconcilerTest {
     /// D2: a duplicate agent leaves its data directory alone, regardless of the commands for the node.
     @Test
     void duplicateAgentRefusesAllMoves() {
-        MoveSituation.AgentHistory second =
-                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second = Situations.historyOf(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations copy = Situations.atTerm(0).withInstallation("own", 5, 1).past(second);
 
         assertThat(copy.serverIs(ServerState.NO_DATA, Role.STANDBY).next()).isInstanceOf(Move.Refuse.class);
@@ -65,8 +64,7 @@ class ReconcilerTest {
     /// F8: a duplicate agent must still prevent a second writable server.
     @Test
     void duplicateAgentFencesWritableNonPrimary() {
-        MoveSituation.AgentHistory second =
-                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second = Situations.historyOf(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations other = Situations.atTerm(0).withInstallation("own", 5, 1).past(second);
         Situations same = Situations.atTerm(0).withInstallation("own", 5, 2).past(second);
 
@@ -78,8 +76,7 @@ class ReconcilerTest {
     /// not wait for its lease to expire.
     @Test
     void duplicateAgentReleasesInheritedLease() {
-        MoveSituation.AgentHistory second =
-                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second = Situations.historyOf(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations holds =
                 Situations.atTerm(5).withInstallation("own", 5, 2).past(second).leased(5, 2_000);
 
@@ -89,8 +86,7 @@ class ReconcilerTest {
     /// F3: a standby that keeps streaming from this former primary would never promise a new term.
     @Test
     void duplicateAgentFencesFormerPrimaryDuringElection() {
-        MoveSituation.AgentHistory second =
-                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, null, "copy");
+        MoveSituation.AgentHistory second = Situations.historyOf(true, false, 0, true, Long.MAX_VALUE, null, "copy");
         Situations elected =
                 Situations.atTerm(0).withInstallation("own", 5, 2).past(second).electedAgain(6);
 
@@ -139,7 +135,7 @@ class ReconcilerTest {
         MoveSituation.Upstream first = new MoveSituation.Upstream(new NodeId(1), false, 60_000);
         Situations rejectingAgent = Situations.atTerm(5)
                 .steady(5, 1)
-                .server(new MoveSituation.Server(ServerState.RUNNING, Role.STANDBY, Situations.SYSTEM, first, false));
+                .server(Situations.serverOf(ServerState.RUNNING, Role.STANDBY, Situations.SYSTEM, first, false));
         assertThat(rejectingAgent.next()).isInstanceOf(Move.Stay.class);
         assertThat(rejectingAgent.steady(6, 3).next()).isEqualTo(new Move.Follow(new NodeId(3)));
         assertThat(rejectingAgent
@@ -226,7 +222,7 @@ class ReconcilerTest {
     void standbyAnswersEachFreezeOnce() {
         Situations open = Situations.atTerm(5).freezing(5, 1, 6);
         assertThat(open.next()).isInstanceOf(Move.Freeze.class);
-        Situations answered = open.past(new MoveSituation.AgentHistory(true, false, 1, true, Long.MAX_VALUE));
+        Situations answered = open.past(Situations.historyOf(true, false, 1, true, Long.MAX_VALUE));
         assertThat(answered.next()).isInstanceOf(Move.Stay.class);
     }
 
@@ -247,7 +243,7 @@ class ReconcilerTest {
     void answersRepeatedFreezeOfSameTerm() {
         Situations answered = Situations.atTerm(5)
                 .withState(NodeState.NEW.adopt(new Term(5), 1).promise(new Term(6)))
-                .past(new MoveSituation.AgentHistory(true, false, 1, true, Long.MAX_VALUE))
+                .past(Situations.historyOf(true, false, 1, true, Long.MAX_VALUE))
                 .freezing(5, 1, 6);
         Situations repeated =
                 answered.withDecision(answered.log().orders().openElection().orElseThrow());
@@ -255,11 +251,11 @@ class ReconcilerTest {
                 .isInstanceOfSatisfying(
                         Move.Freeze.class,
                         freeze -> assertThat(freeze.election().term()).isEqualTo(new Term(6)));
-        assertThat(repeated.past(new MoveSituation.AgentHistory(true, false, 2, true, Long.MAX_VALUE))
+        assertThat(repeated.past(Situations.historyOf(true, false, 2, true, Long.MAX_VALUE))
                         .next())
                 .isInstanceOf(Move.Stay.class);
         // a newer view that is still freezing, for example after the old primary released its lease
-        assertThat(repeated.past(new MoveSituation.AgentHistory(true, false, 2, true, Long.MAX_VALUE))
+        assertThat(repeated.past(Situations.historyOf(true, false, 2, true, Long.MAX_VALUE))
                         .freezing(5, 1, 6)
                         .next())
                 .isInstanceOf(Move.Freeze.class);
@@ -355,7 +351,7 @@ class ReconcilerTest {
     void neverStartsPartiallyRebuiltDirectory() {
         Situations half = Situations.atTerm(5)
                 .serverIs(ServerState.STOPPED, Role.STANDBY)
-                .past(new MoveSituation.AgentHistory(true, true, 0, true, Long.MAX_VALUE));
+                .past(Situations.historyOf(true, true, 0, true, Long.MAX_VALUE));
         assertThat(half.next()).isInstanceOf(Move.Stay.class);
         assertThat(half.steady(6, 1).next()).isInstanceOf(Move.Rejoin.class);
     }
@@ -378,7 +374,7 @@ class ReconcilerTest {
     void clonesEmptyDirectoryOnlyOnRequest() {
         Situations empty = Situations.atTerm(0)
                 .steady(5, 1)
-                .server(new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE));
+                .server(Situations.serverOf(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE));
         assertThat(empty.next()).isInstanceOf(Move.Stay.class);
         Decision clone = new Decision.Clone(Situations.CLUSTER, 1, new Term(5), Situations.ME, new NodeId(1));
         assertThat(empty.withDecision(clone).next()).isEqualTo(new Move.Clone(new NodeId(1), CloneOptions.NONE, null));
@@ -391,8 +387,8 @@ class ReconcilerTest {
         RequestId second = new RequestId("r2");
         Situations emptiedAgain = Situations.atTerm(0)
                 .steady(5, 1)
-                .server(new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE))
-                .past(new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE, first));
+                .server(Situations.serverOf(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE))
+                .past(Situations.historyOf(true, false, 0, true, Long.MAX_VALUE, first, null));
 
         assertThat(emptiedAgain.withDecision(toClone(first)).next()).isInstanceOf(Move.Stay.class);
         assertThat(emptiedAgain.withDecision(toClone(second)).next())
@@ -408,8 +404,8 @@ class ReconcilerTest {
     void restartsInterruptedCloneAutomatically() {
         Situations interrupted = Situations.atTerm(0)
                 .steady(5, 1)
-                .server(new MoveSituation.Server(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE))
-                .past(new MoveSituation.AgentHistory(true, true, 0, false, Long.MAX_VALUE));
+                .server(Situations.serverOf(ServerState.NO_DATA, null, null, MoveSituation.Upstream.NONE))
+                .past(Situations.historyOf(true, true, 0, false, Long.MAX_VALUE));
         assertThat(interrupted.next()).isEqualTo(new Move.Rejoin(new NodeId(1), true));
     }
 

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
@@ -30,7 +31,7 @@ public record Situations(
 
     static final LeaseRules RULES = LeaseRules.of(Duration.ofSeconds(3), Duration.ofMillis(500));
     static final long NOW = 100_000;
-    static final MoveSituation.Lease NO_LEASE = new MoveSituation.Lease(LeaseClock.none(RULES), NOW);
+    static final MoveSituation.Lease NO_LEASE = new MoveSituation.Lease(LeaseClock.none(RULES), NOW, false);
 
     public static final ClusterId CLUSTER = new ClusterId("orders");
     static final NodeId ME = new NodeId(2);
@@ -42,11 +43,11 @@ public record Situations(
                 NodeState.NEW.adopt(new Term(term), 0),
                 NO_LEASE,
                 server(ServerState.RUNNING, Role.STANDBY),
-                new MoveSituation.AgentHistory(true, false, 0, true, Long.MAX_VALUE));
+                historyOf(true, false, 0, true, Long.MAX_VALUE));
     }
 
     static MoveSituation.Server server(ServerState state, Role role) {
-        return new MoveSituation.Server(state, role, SYSTEM, MoveSituation.Upstream.NONE);
+        return serverOf(state, role, SYSTEM, MoveSituation.Upstream.NONE);
     }
 
     public static ClusterView view(long version, long term, int primary, Phase phase) {
@@ -199,7 +200,7 @@ public record Situations(
     }
 
     Situations following(int upstream, boolean attached, long detachedMillis) {
-        return server(new MoveSituation.Server(
+        return server(serverOf(
                 ServerState.RUNNING,
                 Role.STANDBY,
                 SYSTEM,
@@ -211,7 +212,7 @@ public record Situations(
     }
 
     Situations fencedAgo(long millisAgo) {
-        return past(new MoveSituation.AgentHistory(
+        return past(historyOf(
                 past.caughtUp(), past.rebuildIncomplete(), past.answeredFreezes(), past.cloneAllowed(), millisAgo));
     }
 
@@ -221,7 +222,7 @@ public record Situations(
                 .lead(new LeaseClock.Leadership(new Term(term), 0, Set.of()), NOW - RULES.length());
         long sentAt = NOW + leftMillis - RULES.length();
         LeaseClock clock = candidate.claimSent("own", sentAt).claimRead("own", true, sentAt + 1);
-        return new Situations(log, standing, new MoveSituation.Lease(clock, NOW), server, past);
+        return new Situations(log, standing, new MoveSituation.Lease(clock, NOW, false), server, past);
     }
 
     Situations unleased() {
@@ -233,10 +234,41 @@ public record Situations(
         ClusterView view = log.view();
         LeaseClock leads = lease.clock().lead(LeaseClock.Leadership.of(view, ME), lease.now());
         NodeState acts = standing.adopt(view.term(), view.version());
-        return new Situations(log, acts, new MoveSituation.Lease(leads, lease.now()), server, past);
+        return new Situations(log, acts, new MoveSituation.Lease(leads, lease.now(), false), server, past);
     }
 
     Move next() {
-        return Reconciler.next(new MoveSituation(log, standing, lease, server, past));
+        return next(past.caughtUp() ? NodeMode.MANAGED : NodeMode.WITHOUT_KAFKA, false);
+    }
+
+    Move next(NodeMode mode, boolean stopping) {
+        return Reconciler.next(new MoveSituation(mode, log, standing, lease, server, past, stopping));
+    }
+
+    static MoveSituation.Server serverOf(
+            ServerState state, Role role, SystemId system, MoveSituation.Upstream upstream) {
+        return serverOf(state, role, system, upstream, true);
+    }
+
+    static MoveSituation.Server serverOf(
+            ServerState state, Role role, SystemId system, MoveSituation.Upstream upstream, boolean responsive) {
+        return new MoveSituation.Server(state, role, system, upstream, responsive, false);
+    }
+
+    static MoveSituation.AgentHistory historyOf(
+            boolean caughtUp, boolean incomplete, long answered, boolean mayClone, long fencedAgo) {
+        return historyOf(caughtUp, incomplete, answered, mayClone, fencedAgo, null, null);
+    }
+
+    static MoveSituation.AgentHistory historyOf(
+            boolean caughtUp,
+            boolean incomplete,
+            long answered,
+            boolean mayClone,
+            long fencedAgo,
+            RequestId cloned,
+            String installation) {
+        return new MoveSituation.AgentHistory(
+                caughtUp, incomplete, answered, mayClone, fencedAgo, cloned, installation, null);
     }
 }

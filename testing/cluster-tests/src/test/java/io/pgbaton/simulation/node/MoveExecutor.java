@@ -1,9 +1,8 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.decide.DetachRules;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.MoveSituation;
-import io.pgbaton.agent.decide.ShutdownRules;
 import io.pgbaton.agent.lease.NodeState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
@@ -136,9 +135,7 @@ final class MoveExecutor {
         }
         retention.maintain(agent.log().view());
         MoveSituation situation = situation();
-        Move next = DetachRules.next(situation, env.host().disk().detached)
-                .orElseGet(() -> env.world().mutations().nextMove(situation));
-        Move move = agent.isStopping() ? ShutdownRules.restrict(next) : next;
+        Move move = env.world().mutations().nextMove(situation);
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
             freezeHandler.keepSession();
             lineage.update();
@@ -184,6 +181,7 @@ final class MoveExecutor {
         long since =
                 fencedAt == Long.MIN_VALUE ? Long.MAX_VALUE : (program.clock().nanos() - fencedAt) / MILLION;
         return new MoveSituation(
+                assignment().mode(),
                 agent.log(),
                 agent.standing(),
                 new MoveSituation.Lease(
@@ -208,7 +206,14 @@ final class MoveExecutor {
                         since,
                         null,
                         agent.installation(),
-                        agent.terms().offlineView()));
+                        agent.terms().offlineView()),
+                agent.isStopping());
+    }
+
+    private Assignment assignment() {
+        Assignment.Facts facts = new Assignment.Facts(
+                agent.isCaughtUp(), agent.terms().offlineView(), env.host().disk().detached, false);
+        return Assignment.of(agent.log(), agent.standing(), facts, () -> false);
     }
 
     private void execute(Move move) {

@@ -1,0 +1,53 @@
+package io.pgbaton.agent.move;
+
+import io.pgbaton.agent.config.AgentConfig;
+import io.pgbaton.agent.decide.Assignment;
+import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.patroni.PatroniProcess;
+import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.agent.state.LeaseState;
+import io.pgbaton.agent.state.StateDirectory;
+import io.pgbaton.contracts.decision.ClusterView;
+import java.util.function.BooleanSupplier;
+
+/// The source of this node's [Assignment] for all threads.
+public final class Assignments {
+
+    private final AgentConfig.Server server;
+    private final StateDirectory state;
+    private final DecisionLogState decisions;
+    private final LeaseState leases;
+    /// Assumed until the control loop has checked.
+    private volatile boolean patroniRuns = true;
+
+    public Assignments(AgentConfig config, StateDirectory state, DecisionLogState decisions, LeaseState leases) {
+        this.server = config.server();
+        this.state = state;
+        this.decisions = decisions;
+        this.leases = leases;
+    }
+
+    public Assignment current() {
+        // A log that has been read to its end stays so. The other order could return a part of it.
+        boolean caughtUp = decisions.isCaughtUp();
+        return of(decisions.log(), caughtUp, () -> patroniRuns);
+    }
+
+    /// Returns the assignment for a move. Only this searches the host's processes for Patroni.
+    public Assignment forMove(DecisionLog log, boolean caughtUp) {
+        return of(log, caughtUp, () -> {
+            patroniRuns = PatroniProcess.managing(server.dataDirectory()).isPresent();
+            return patroniRuns;
+        });
+    }
+
+    private Assignment of(DecisionLog log, boolean caughtUp, BooleanSupplier patroni) {
+        ClusterView stored = decisions.isOffline() ? leases.facts().view().orElse(null) : null;
+        return Assignment.of(
+                log,
+                leases.durable().current(),
+                new Assignment.Facts(
+                        caughtUp, stored, state.isDetached(), server.external().isPresent()),
+                patroni);
+    }
+}
