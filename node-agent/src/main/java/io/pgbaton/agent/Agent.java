@@ -15,6 +15,7 @@ import io.pgbaton.agent.failover.LeaseFileRefresh;
 import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.guard.GuardedLeaseStore;
 import io.pgbaton.agent.health.Observer;
+import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.hooks.RoleHooks;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
@@ -36,6 +37,7 @@ import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.pooler.PgBouncerControl;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.provisional.ProvisionalPrimary;
 import io.pgbaton.agent.provisional.TermExchange;
 import io.pgbaton.agent.report.ChildNodes;
@@ -47,9 +49,9 @@ import io.pgbaton.agent.report.ObservationLoop;
 import io.pgbaton.agent.report.ReportedState;
 import io.pgbaton.agent.report.ServerEvents;
 import io.pgbaton.agent.report.StoredFactsUpdater;
-import io.pgbaton.agent.slots.ConsumerSlots;
 import io.pgbaton.agent.slots.LogicalSlotCopies;
 import io.pgbaton.agent.slots.ReplicationSlots;
+import io.pgbaton.agent.slots.SubscriberPositions;
 import io.pgbaton.agent.state.AbsenceFile;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
@@ -101,7 +103,9 @@ final class Agent implements AutoCloseable {
     private final RoleHooks hooks;
     private final StandbyCluster standbyCluster;
     private final PatroniHandover patroni;
+    private final KeptSession session;
     private final ReplicationSlots slots;
+    private final ReadinessProbe readiness;
     private final ParameterSync parameters;
     private final TaskSteps tasks;
     private final FitnessWatch fitness;
@@ -150,12 +154,15 @@ final class Agent implements AutoCloseable {
                         .orElse(PolicyOverrides.NONE));
         this.server = probes.server();
         this.observer = server.observer();
-        this.slots = new ReplicationSlots(server, decisions);
+        this.session =
+                new KeptSession(() -> server.postgres().connect(config.timing().hang()));
+        this.slots = new ReplicationSlots(server, session);
+        this.readiness = new ReadinessProbe(server, session);
         this.standbyCluster = new StandbyCluster(server, decisions, this::describe);
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
-        this.parameters = new ParameterSync(server, decisions, slots, this::publishAndDescribe);
-        this.tasks = new TaskSteps(server, decisions, slots, peers, this::describe);
-        this.fitness = new FitnessWatch(server, decisions, slots, peers, tasks, this::describe);
+        this.parameters = new ParameterSync(server, decisions, readiness, this::publishAndDescribe);
+        this.tasks = new TaskSteps(server, decisions, session, peers, this::describe);
+        this.fitness = new FitnessWatch(server, decisions, session, readiness, peers, tasks, this::describe);
         this.pgBouncer = config.server()
                 .pooler()
                 .map(pool -> new PgBouncerControl(pool, prepared.programs(), state.path(), decisions, this::describe));
@@ -173,7 +180,7 @@ final class Agent implements AutoCloseable {
                 clock);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,
-                slots,
+                readiness,
                 parameters,
                 fitness,
                 pgBouncer,
@@ -200,7 +207,7 @@ final class Agent implements AutoCloseable {
                         ReportedState.storeIn(state.path()),
                         new GuardJournal(state.path(), () -> kafka.statistics().eventsWaiting() == 0),
                         () -> ChildNodes.members(decisions.log().view()),
-                        slots::unused,
+                        () -> slots.usage().unused(),
                         this::describe),
                 leases::hasExpired);
         this.http = new AgentHttp(
@@ -241,7 +248,8 @@ final class Agent implements AutoCloseable {
         };
         threads.startWorker(
                 "moves",
-                new MoveLoop(server, cluster, fencing, standbyCluster, wakeUp, fatalErrorHandler).after(restart));
+                new MoveLoop(server, cluster, fencing, standbyCluster, slots, wakeUp, fatalErrorHandler)
+                        .after(restart));
         if (renews) {
             Duration timeout = config.timing().lease().dividedBy(6);
             Pause.until(() -> kafka.statistics().acknowledged() > 0, timeout, 5);
@@ -288,8 +296,12 @@ final class Agent implements AutoCloseable {
     }
 
     private void scheduleServerJobs(Scheduler jobs) {
-        jobs.every(5_000, "update the replication slots", slots::update);
-        jobs.every(1_000, "update the permanent slots", new ConsumerSlots(server, cluster, slots)::update)
+        slots.schedule(jobs);
+        jobs.every(5_000, "measure the server's readiness", readiness::measure).abandonedAtStop();
+        jobs.every(
+                        1_000,
+                        "check the logical subscribers",
+                        new SubscriberPositions(server, session, cluster.events())::check)
                 .abandonedAtStop();
         jobs.every(tasks::pollMillis, "update the cluster's parameters", parameters::update);
         jobs.every(tasks::pollMillis, "execute a step of an operation", tasks::update);
@@ -297,10 +309,7 @@ final class Agent implements AutoCloseable {
                 .abandonedAtStop()
                 .alsoOnSignal();
         if (!config.server().replication().failoverSlots().isEmpty()) {
-            jobs.every(
-                            1_000,
-                            "copy the primary's logical replication slots",
-                            new LogicalSlotCopies(server, decisions)::update)
+            jobs.every(1_000, "copy the primary's logical replication slots", new LogicalSlotCopies(server)::update)
                     .abandonedAtStop();
         }
         patroni.schedule(jobs);
@@ -326,16 +335,17 @@ final class Agent implements AutoCloseable {
     private AgentNodeStatus nodeStatus() {
         ClusterView view = decisions.log().view();
         NodeDescribed described = heartbeats.described();
+        ReplicationSlots.Usage usage = slots.usage();
         return new AgentNodeStatus(
                 described,
                 heartbeats.last(),
                 AgentLeaseStatus.of(leases),
                 view.version() == 0 ? null : view,
                 kafka.statistics().ackAgeMillis(),
-                slots.retained(),
-                slots.idle(),
-                slots.unused(),
-                slots.archiveReady(),
+                usage.retained(),
+                usage.idle(),
+                usage.unused(),
+                readiness.archiveReady(),
                 RoutingState.of(described, knownView(), patroni.isSynchronous()));
     }
 

@@ -2,10 +2,10 @@ package io.pgbaton.agent.archive;
 
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.wal.ArchiveQueue;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
@@ -89,7 +89,7 @@ public final class ArchiveHandover {
     }
 
     /// Called while the agent is idle.
-    public void maintain(Observation observation, InheritedSettingsRepair.SessionSupplier session) {
+    public void maintain(Observation observation, SessionSupplier session) {
         if (server.observer().archiveBacklog() == null || System.nanoTime() - checkedAt < CHECK_INTERVAL_NANOS) {
             return;
         }

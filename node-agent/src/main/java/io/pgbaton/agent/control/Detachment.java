@@ -6,7 +6,7 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.PeerRoles;
 import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.agent.slots.PermanentSlots;
+import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.agent.state.StateFileException;
@@ -31,9 +31,11 @@ final class Detachment {
 
     private final ServerContext server;
     private final ClusterContext cluster;
+    private final ReplicationSlots slots;
     private final Path marker;
 
-    Detachment(ServerContext server, ClusterContext cluster) {
+    Detachment(ServerContext server, ClusterContext cluster, ReplicationSlots slots) {
+        this.slots = slots;
         this.server = server;
         this.cluster = cluster;
         this.marker = server.state().path().resolve(StateDirectory.DETACHED);
@@ -76,9 +78,10 @@ final class Detachment {
     private void resetSettings() {
         try {
 
+            slots.handOver();
             server.postgres().reset("restart_after_crash");
             if (server.observer().last().runsAs(Role.STANDBY)) {
-                PermanentSlots.dropCopies(server, cluster.decisions().log().view());
+
                 for (String name : new ReplicationSettings(
                                 server.config(), cluster.decisions().log()::view)
                         .standbyOnly()
@@ -88,7 +91,7 @@ final class Detachment {
             }
             // This goes last, because postgresql.conf may be read-only.
             if (!server.config().server().patroniMembers().isEmpty()) {
-                PatroniHandover.createSlots(server, cluster.decisions().log().view());
+
                 PatroniHandover.returnSettings(server);
             }
         } catch (IOException | SQLException e) {

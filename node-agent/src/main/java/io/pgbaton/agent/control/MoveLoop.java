@@ -25,6 +25,7 @@ import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.rejoin.StandbyMoves;
+import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -71,6 +72,7 @@ public final class MoveLoop {
             ClusterContext cluster,
             Fencing fencing,
             StandbyCluster standbyCluster,
+            ReplicationSlots slots,
             WakeUp wakeUp,
             Consumer<StateFileException> onFatalError) {
         this.server = server;
@@ -90,7 +92,7 @@ public final class MoveLoop {
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
         this.standbyCluster = standbyCluster;
-        this.detachment = new Detachment(server, cluster);
+        this.detachment = new Detachment(server, cluster, slots);
         this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
         this.serviceOrders = new ServiceActions(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);

@@ -4,12 +4,12 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.AutoConf;
+import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.settings.UpstreamSettingsRefresh;
 import io.pgbaton.agent.slots.SynchronizedStandbySlots;
-import io.pgbaton.agent.slots.WalRetention;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
@@ -35,9 +35,9 @@ public final class RequiredSettings {
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
     private final InheritedSettingsRepair inheritedSettings;
-    private final InheritedSettingsRepair.SessionSupplier session;
+    private final SessionSupplier session;
     private final ClusterMarker marker;
-    private final WalRetention retention;
+
     private final UpstreamSettingsRefresh refresh;
     private final SynchronizedStandbySlots synchronizedSlots;
     private @Nullable Role appliedFor;
@@ -46,8 +46,7 @@ public final class RequiredSettings {
     private boolean delayed;
     private String lastWarning = "";
 
-    public RequiredSettings(
-            ServerContext server, ClusterContext cluster, InheritedSettingsRepair.SessionSupplier session) {
+    public RequiredSettings(ServerContext server, ClusterContext cluster, SessionSupplier session) {
         this.session = session;
         this.server = server;
         this.cluster = cluster;
@@ -55,7 +54,7 @@ public final class RequiredSettings {
                 server.config(), () -> cluster.decisions().log().view());
         this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
         this.marker = new ClusterMarker(server, cluster.events());
-        this.retention = new WalRetention(server, cluster.decisions());
+
         this.refresh = new UpstreamSettingsRefresh(server, replicationSettings);
         this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
@@ -84,7 +83,7 @@ public final class RequiredSettings {
             boolean responding = (observation.runsAs(Role.PRIMARY) || observation.runsAs(Role.STANDBY))
                     && observation.status() != null;
             if (responding && view.primary().isPresent() && !server.isRestoring()) {
-                retention.maintain();
+
                 apply(observation, view);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {

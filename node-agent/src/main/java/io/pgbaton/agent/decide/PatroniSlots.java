@@ -1,7 +1,6 @@
 package io.pgbaton.agent.decide;
 
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -27,26 +26,23 @@ public final class PatroniSlots {
     }
 
     /// Returns the inactive member slots on `self` that no standby needs. A slot stays on its member's upstream until
-    /// the member streams without it. `attached` has the entries `application_name:state`.
-    public static List<String> obsolete(
-            ClusterView view, NodeId self, Set<String> members, List<SlotPlan.Slot> existing, List<String> attached) {
-        if (!(view.phase() instanceof Phase.Steady) || view.member(self).isEmpty()) {
-            return List.of();
-        }
+    /// the member streams without it.
+    static List<String> obsolete(ClusterView view, NodeId self, Set<String> members, SlotPlan.Server server) {
+        List<String> inactive =
+                server.slotsThat(slot -> slot.use() != SlotPlan.Use.ACTIVE).toList();
         return members.stream()
-                .filter(name -> attached.contains(name + ":streaming") || !mayStreamFrom(view, name, self))
+                .filter(_ -> view.member(self).isPresent())
+                .filter(name -> server.attached().contains(name + ":streaming") || !mayStreamFrom(view, name, self))
                 .map(PatroniSlots::nameFor)
                 .distinct()
-                .filter(slot -> existing.contains(new SlotPlan.Slot(slot, false))
+                .filter(slot -> inactive.contains(slot)
                         && !view.policy().overrides().permanentSlots().contains(slot))
                 .toList();
     }
 
     /// Returns the slots on `self` that the standbys will use once Patroni manages them.
     public static List<String> expected(ClusterView view, NodeId self, Set<String> members) {
-        return view.members().stream()
-                .filter(member -> view.primary().isPresent() && SlotPlan.streamsFrom(view, member, self))
-                .map(member -> member.profile().name())
+        return RetentionRules.downstream(view, self).stream()
                 .filter(members::contains)
                 .map(PatroniSlots::nameFor)
                 .toList();
@@ -54,9 +50,8 @@ public final class PatroniSlots {
 
     private static boolean mayStreamFrom(ClusterView view, String name, NodeId self) {
         return view.members().stream()
-                .filter(member -> member.profile().name().equals(name))
-                .findFirst()
-                .map(member -> SlotPlan.streamsFrom(view, member, self))
-                .orElse(view.isPrimary(self));
+                        .anyMatch(member -> member.profile().name().equals(name))
+                ? RetentionRules.downstream(view, self).contains(name)
+                : view.isPrimary(self);
     }
 }

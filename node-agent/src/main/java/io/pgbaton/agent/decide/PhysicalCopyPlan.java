@@ -28,10 +28,8 @@ public record PhysicalCopyPlan(List<String> drop, List<String> create, Map<Strin
                         .isEmpty()) {
             return List.of();
         }
-        Stream<String> members = view.servers().stream()
-                .filter(member -> policy.copiesMemberSlots()
-                        && !member.node().equals(self)
-                        && SlotPlan.streamsFrom(view, member, view.primary().orElseThrow()))
+        Stream<String> members = SlotPlan.downstream(view, view.primary().orElseThrow())
+                .filter(member -> policy.copiesMemberSlots() && !member.node().equals(self))
                 .map(member -> SlotPlan.nameFor(member.node()));
         return Stream.concat(policy.permanentSlots().stream(), members).toList();
     }

@@ -4,7 +4,6 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.report.NodeProfile;
 import java.util.List;
 import java.util.Map;
 
@@ -19,9 +18,7 @@ public final class RetentionRules {
 
     /// Returns the names of the members that stream from `self` according to the view.
     public static List<String> downstream(ClusterView view, NodeId self) {
-        return view.members().stream()
-                .filter(member -> view.primary().isPresent() && member.profile().kind() == NodeProfile.Kind.SERVER)
-                .filter(member -> SlotPlan.streamsFrom(view, member, self))
+        return SlotPlan.downstream(view, self)
                 .map(member -> member.profile().name())
                 .toList();
     }

@@ -5,6 +5,7 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -96,7 +97,7 @@ public final class PreopenedSession {
             query.run();
             return new Open(connection, query, receivers, new WalEndReader(), query.run());
         } catch (SQLException e) {
-            close(connection);
+            Sessions.discard(connection);
             throw e;
         }
     }
@@ -105,15 +106,7 @@ public final class PreopenedSession {
         Open current = open;
         open = null;
         if (current != null) {
-            close(current.connection());
-        }
-    }
-
-    private static void close(Connection connection) {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            // The connection is unusable either way.
+            Sessions.discard(current.connection());
         }
     }
 }

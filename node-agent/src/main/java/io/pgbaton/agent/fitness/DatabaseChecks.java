@@ -1,10 +1,10 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.SettingQuery;
-import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
 import java.sql.Connection;
@@ -46,12 +46,12 @@ final class DatabaseChecks {
             "use the same glibc and ICU versions on all nodes, or run REINDEX and refresh the collation versions after a forced switchover";
 
     private final ServerContext server;
-    private final ReplicationSlots session;
+    private final KeptSession session;
     private final Map<String, Visit> visits = new TreeMap<>();
 
     private record Visit(long nanos, boolean rejected, List<String> libraries, List<Defect> defects) {}
 
-    DatabaseChecks(ServerContext server, ReplicationSlots session) {
+    DatabaseChecks(ServerContext server, KeptSession session) {
         this.server = server;
         this.session = session;
     }

@@ -1,10 +1,11 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.access.AccessFiles;
+import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.ServerSettings;
-import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.task.TaskSteps;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -38,7 +39,8 @@ public final class FitnessWatch {
 
     private final ServerContext server;
     private final DecisionLogState decisions;
-    private final ReplicationSlots session;
+    private final KeptSession session;
+    private final ReadinessProbe readiness;
     private final ServerInspector inspector;
     private final TaskSteps tasks;
     private final Runnable publish;
@@ -54,13 +56,15 @@ public final class FitnessWatch {
     public FitnessWatch(
             ServerContext server,
             DecisionLogState decisions,
-            ReplicationSlots session,
+            KeptSession session,
+            ReadinessProbe readiness,
             PeerHttp peers,
             TaskSteps tasks,
             Runnable publish) {
         this.server = server;
         this.decisions = decisions;
         this.session = session;
+        this.readiness = readiness;
         this.inspector = new ServerInspector(server, session, peers);
         this.tasks = tasks;
         this.publish = publish;
@@ -151,7 +155,11 @@ public final class FitnessWatch {
         }
         Fitness next = inspector.inspect(view, requested || inspections++ % THOROUGH_EVERY == 0);
         if (requested) {
-            session.refresh();
+            try {
+                readiness.refresh();
+            } catch (SQLException _) {
+                // The node reports no readiness, and the next periodic check logs the cause.
+            }
         }
 
         due = System.nanoTime() + intervalAfter(next, requested).toNanos();

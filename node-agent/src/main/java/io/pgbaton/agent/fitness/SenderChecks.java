@@ -2,11 +2,11 @@ package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.SettingQuery;
-import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
@@ -37,7 +37,7 @@ final class SenderChecks {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final ServerContext server;
-    private final ReplicationSlots session;
+    private final KeptSession session;
 
     /// The senders that had the name of a disconnected member in the last run.
     private List<Sender> suspects = List.of();
@@ -50,7 +50,7 @@ final class SenderChecks {
         }
     }
 
-    SenderChecks(ServerContext server, ReplicationSlots session) {
+    SenderChecks(ServerContext server, KeptSession session) {
         this.server = server;
         this.session = session;
     }

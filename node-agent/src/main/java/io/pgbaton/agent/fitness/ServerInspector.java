@@ -3,8 +3,8 @@ package io.pgbaton.agent.fitness;
 import io.pgbaton.agent.access.AccessFiles;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.ServerSettings;
-import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
@@ -28,7 +28,7 @@ final class ServerInspector {
     private static final Duration ARCHIVER_SLOW = Duration.ofSeconds(3);
 
     private final ServerContext server;
-    private final ReplicationSlots session;
+    private final KeptSession session;
     private final PeerHttp peers;
     private final StartChecks start;
     private final DatabaseChecks databases;
@@ -44,7 +44,7 @@ final class ServerInspector {
         List<Defect> run() throws SQLException, IOException;
     }
 
-    ServerInspector(ServerContext server, ReplicationSlots session, PeerHttp peers) {
+    ServerInspector(ServerContext server, KeptSession session, PeerHttp peers) {
         this.server = server;
         this.session = session;
         this.peers = peers;

@@ -3,6 +3,7 @@ package io.pgbaton.agent.health;
 import io.pgbaton.agent.postgres.Ping;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.agent.postgres.Sessions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -166,15 +167,8 @@ public final class StatusProbe implements AutoCloseable {
 
     @Override
     public void close() {
-        Connection open = connection;
+        Sessions.discard(connection);
         connection = null;
         query = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (SQLException e) {
-                // The connection is unusable either way.
-            }
-        }
     }
 }

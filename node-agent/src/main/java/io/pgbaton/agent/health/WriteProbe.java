@@ -3,6 +3,7 @@ package io.pgbaton.agent.health;
 import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
@@ -186,14 +187,7 @@ public final class WriteProbe {
     }
 
     private void close() {
-        Connection open = connection;
+        Sessions.discard(connection);
         connection = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (SQLException e) {
-                // The connection is unusable either way.
-            }
-        }
     }
 }

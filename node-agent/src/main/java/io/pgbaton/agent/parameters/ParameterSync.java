@@ -1,11 +1,11 @@
 package io.pgbaton.agent.parameters;
 
+import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.StandbyMinimums;
-import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
@@ -33,7 +33,7 @@ public final class ParameterSync {
 
     private final ServerContext server;
     private final DecisionLogState decisions;
-    private final ReplicationSlots vitals;
+    private final ReadinessProbe vitals;
     private final Runnable publish;
 
     private volatile @Nullable ParameterReport report;
@@ -50,7 +50,7 @@ public final class ParameterSync {
             List<String> pendingRestart) {}
 
     /// `publish` sends a heartbeat and then the node's description.
-    public ParameterSync(ServerContext server, DecisionLogState decisions, ReplicationSlots vitals, Runnable publish) {
+    public ParameterSync(ServerContext server, DecisionLogState decisions, ReadinessProbe vitals, Runnable publish) {
         this.server = server;
         this.decisions = decisions;
         this.vitals = vitals;
@@ -101,7 +101,7 @@ public final class ParameterSync {
                 task.operation().action().changesParameters() && !task.stage().isFinished() && task.work() == null;
         Optional<String> rejection =
                 proposed ? parameters.validate(task.operation(), "proposed-parameters") : Optional.empty();
-        vitals.reconcile();
+        vitals.measure();
         Optional<ServerVitals> fresh = current();
         if (fresh.isPresent()) {
             List<Integer> limits = limitChanges(fresh.get());
@@ -142,7 +142,7 @@ public final class ParameterSync {
                         server.directory().autoConf().set(Map.of(change.name(), active));
                         server.reloadAndWait();
                         // An idle session reads the files only at its next query.
-                        vitals.reconcile();
+                        vitals.measure();
                     }
                 }
             }

@@ -3,7 +3,6 @@ package io.pgbaton.agent.patroni;
 import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.decide.PatroniSlots;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.AutoConf;
@@ -37,11 +36,6 @@ public final class PatroniHandover {
 
     private static final String SYNCHRONOUS =
             "SELECT application_name FROM pg_catalog.pg_stat_replication WHERE sync_state IN ('sync', 'quorum')";
-
-    private static final String CREATE_SLOT = """
-        SELECT pg_catalog.pg_create_physical_replication_slot(wanted) FROM (SELECT ?::name AS wanted) AS slot
-         WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_replication_slots WHERE slot_name = wanted)
-        """;
 
     private final ServerContext server;
     private final Supplier<ClusterView> views;
@@ -117,23 +111,6 @@ public final class PatroniHandover {
                     .contains(node.name());
         } catch (SQLException e) {
             LOG.debug("Failed to query the synchronous standbys: {}", ServerContext.oneLine(e));
-        }
-    }
-
-    /// Patroni points a standby to its slot before the leader has created it, which stalls synchronous commits. These
-    /// slots retain no WAL until they are used.
-    public static void createSlots(ServerContext server, ClusterView view) {
-        AgentConfig config = server.config();
-        if (!config.server().replication().slots()) {
-            return;
-        }
-        try (Connection connection = server.postgres().connect(config.timing().hang())) {
-            for (String slot : PatroniSlots.expected(
-                    view, config.node().id(), config.server().patroniMembers().keySet())) {
-                SettingQuery.column(connection, CREATE_SLOT, slot);
-            }
-        } catch (SQLException e) {
-            LOG.warn("Failed to create Patroni's replication slots: {}", ServerContext.oneLine(e));
         }
     }
 

@@ -36,10 +36,7 @@ public final class RemoteSession implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Connection _ = connection) {
-            connection = null;
-        } catch (SQLException _) {
-            // The connection is unusable either way.
-        }
+        Sessions.discard(connection);
+        connection = null;
     }
 }

@@ -204,4 +204,15 @@ public final class Sessions {
     private static Conninfo withoutHostAddress(Conninfo server) {
         return server.get("host").isPresent() ? server.without("hostaddr") : server;
     }
+
+    /// Closes a connection that may already be broken.
+    public static void discard(@Nullable Connection connection) {
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (SQLException _) {
+            // The connection is unusable either way.
+        }
+    }
 }

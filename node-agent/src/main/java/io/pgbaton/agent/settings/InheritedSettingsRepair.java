@@ -4,6 +4,7 @@ import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
+import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.agent.report.Events;
@@ -57,12 +58,6 @@ public final class InheritedSettingsRepair {
             report(inherited.beforeStart());
         }
         return conflict;
-    }
-
-    /// Supplies an open connection that the caller must not close.
-    @FunctionalInterface
-    public interface SessionSupplier {
-        Connection borrow() throws SQLException;
     }
 
     /// Checks a running server through an existing session. Every election modifies the file, and a new login with

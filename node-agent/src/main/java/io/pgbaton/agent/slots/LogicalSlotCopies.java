@@ -2,21 +2,20 @@ package io.pgbaton.agent.slots;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
-import io.pgbaton.agent.decide.DecisionLog;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotCopyStep;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.LocalSessions;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.SettingQuery;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.PostgresVersion;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +47,7 @@ public final class LogicalSlotCopies {
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
 
     private final ServerContext server;
-    private final DecisionLogState decisions;
+
     private final Sessions sessions;
 
     /// A slot can be changed only from its own database, and a temporary slot lasts as long as its session.
@@ -57,14 +57,14 @@ public final class LogicalSlotCopies {
     private final Map<String, Long> failedAt = new HashMap<>();
     private String lastFailure = "";
 
-    public LogicalSlotCopies(ServerContext server, DecisionLogState decisions) {
+    public LogicalSlotCopies(ServerContext server) {
         this.server = server;
-        this.decisions = decisions;
+
         this.sessions = Sessions.of(server.config());
     }
 
     /// Returns the patterns of the slots that the agent copies. Other versions cannot do that or do it themselves.
-    static List<String> patterns(ServerContext server) {
+    public static List<String> patterns(ServerContext server) {
         PostgresVersion version = server.directory().version();
         return version.decodesOnStandby() && !version.synchronizesSlots()
                 ? server.config().server().replication().failoverSlots()
@@ -91,7 +91,7 @@ public final class LogicalSlotCopies {
         Observation observation = server.observer().last();
         ServerStatus status = observation.status();
         Lsn replayed = status == null ? null : status.wal().replayed();
-        Optional<Conninfo> source = steadyPrimary(server, decisions);
+        Optional<Conninfo> source = steadyPrimary(server);
         List<String> patterns = patterns(server);
         if (replayed == null || source.isEmpty() || patterns.isEmpty()) {
             closeAll();
@@ -114,8 +114,7 @@ public final class LogicalSlotCopies {
         for (SlotCopyStep step : SlotCopyStep.plan(wanted, existing, replayed, verified)) {
             String name = step.slot().name();
             try {
-                if (!failedAt.containsKey(name)
-                        && steadyPrimary(server, decisions).equals(source)) {
+                if (!failedAt.containsKey(name) && steadyPrimary(server).equals(source)) {
                     execute(step, source.get());
                 }
             } catch (SQLException e) {
@@ -127,15 +126,36 @@ public final class LogicalSlotCopies {
     }
 
     /// Returns the primary's connection string, if this node is streaming and no change of primary is in progress.
-    static Optional<Conninfo> steadyPrimary(ServerContext server, DecisionLogState decisions) throws IOException {
-        DecisionLog log = decisions.log();
-        Optional<NodeId> primary = log.otherPrimary();
+    static Optional<Conninfo> steadyPrimary(ServerContext server) throws IOException {
+        Assignment assignment = server.assignment();
+        Optional<NodeId> primary = assignment.otherPrimary();
         return primary.isPresent()
-                        && !server.state().isDetached()
-                        && log.view().phase() instanceof Phase.Steady
+                        && assignment.isSteady()
                         && server.observer().last().streams()
-                ? Optional.of(new ReplicationSettings(server.config(), log::view).conninfoOf(log.view(), primary.get()))
+                ? Optional.of(new ReplicationSettings(server.config(), assignment::view)
+                        .conninfoOf(assignment.view(), primary.get()))
                 : Optional.empty();
+    }
+
+    /// Returns the failover slots that a former primary has kept. PostgreSQL 17 does not synchronize a slot whose name
+    /// is taken.
+    static List<String> superseded(ServerContext server, KeptSession local, Conninfo primary) throws SQLException {
+        List<String> own = server.directory().version().synchronizesSlots()
+                ? local.query(connection -> failoverSlots(connection, slot -> !slot.synced()))
+                : List.of();
+        if (own.isEmpty()) {
+            return own;
+        }
+        try (Connection upstream = Sessions.of(server.config()).open(primary, QUERY_TIMEOUT)) {
+            return failoverSlots(upstream, slot -> own.contains(slot.name()));
+        }
+    }
+
+    private static List<String> failoverSlots(Connection connection, Predicate<LogicalSlot> test) throws SQLException {
+        return LogicalSlotQuery.run(connection, List.of()).stream()
+                .filter(slot -> slot.failover() && test.test(slot))
+                .map(LogicalSlot::name)
+                .toList();
     }
 
     private void execute(SlotCopyStep step, Conninfo primary) throws SQLException {
@@ -198,7 +218,7 @@ public final class LogicalSlotCopies {
         }
     }
 
-    static void drop(Connection connection, LogicalSlot slot) throws SQLException {
+    private static void drop(Connection connection, LogicalSlot slot) throws SQLException {
         call(connection, "pg_drop_replication_slot(?::name)", slot.name());
     }
 
@@ -220,7 +240,7 @@ public final class LogicalSlotCopies {
         });
     }
 
-    private Connection connection(Conninfo key, InheritedSettingsRepair.SessionSupplier opener) throws SQLException {
+    private Connection connection(Conninfo key, SessionSupplier opener) throws SQLException {
         Connection connection = connections.get(key);
         if (connection == null || connection.isClosed()) {
             connection = opener.borrow();
@@ -234,13 +254,6 @@ public final class LogicalSlotCopies {
     }
 
     private void close(Conninfo key) {
-        Connection connection = connections.remove(key);
-        if (connection != null) {
-            try {
-                connection.close();
-            } catch (SQLException _) {
-                // The connection is unusable either way.
-            }
-        }
+        Sessions.discard(connections.remove(key));
     }
 }

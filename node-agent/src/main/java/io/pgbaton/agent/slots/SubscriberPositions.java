@@ -4,6 +4,7 @@ import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /// Detects a logical replication client that has received WAL which a failover lost. Such a client resumes beyond
 /// the start of the new timeline, and PostgreSQL skips the changes in between without an error.
-final class SubscriberPositions {
+public final class SubscriberPositions {
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriberPositions.class);
     private static final Pattern START =
@@ -36,7 +37,7 @@ final class SubscriberPositions {
         """;
 
     private final ServerContext server;
-    private final ReplicationSlots local;
+    private final KeptSession local;
     private final Events events;
 
     /// The slots that no client has used on this timeline. Only a first start position reveals the problem.
@@ -46,13 +47,17 @@ final class SubscriberPositions {
     private @Nullable Timeline timeline;
     private Lsn fork = new Lsn(0);
 
-    SubscriberPositions(ServerContext server, ReplicationSlots local, Events events) {
+    public SubscriberPositions(ServerContext server, KeptSession local, Events events) {
         this.server = server;
         this.local = local;
         this.events = events;
     }
 
-    void check(ServerStatus status) throws SQLException, IOException {
+    public void check() throws SQLException, IOException {
+        ServerStatus status = server.observer().last().status();
+        if (status == null || !server.assignment().mode().followsCurrentView()) {
+            return;
+        }
         if (status.role() != Role.PRIMARY) {
             wasStandby = true;
             return;

@@ -4,9 +4,9 @@ import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import java.io.IOException;
@@ -37,8 +37,7 @@ public final class SynchronizedStandbySlots {
     }
 
     /// Does nothing during a change of primary, which must not wait for these queries.
-    public void updateIfDue(InheritedSettingsRepair.SessionSupplier session, ClusterView view)
-            throws SQLException, IOException {
+    public void updateIfDue(SessionSupplier session, ClusterView view) throws SQLException, IOException {
         if (view.version() != checkedVersion || System.nanoTime() - checkedAt > INTERVAL_NANOS) {
             checkedVersion = view.version();
             checkedAt = System.nanoTime();

@@ -1,13 +1,13 @@
 package io.pgbaton.agent.slots;
 
-import io.pgbaton.agent.concurrent.Pause;
+import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.RetentionRules;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.state.DecisionLogState;
+import io.pgbaton.agent.postgres.KeptSession;
+import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
-import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,17 +18,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Retains the WAL that absent or lagging standbys need, as [RetentionRules] specifies (rule R3). The slot is
 /// temporary, so it cannot outlive the agent that limits its size.
-public final class WalRetention {
+final class WalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(WalRetention.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long INTERVAL_MILLIS = 1_000;
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     /// A server is busy for `BUSY_NANOS` each time that it has written this much WAL.
@@ -43,7 +42,7 @@ public final class WalRetention {
     private static final String CREATE = """
             SELECT pg_catalog.pg_create_physical_replication_slot(?, true, true)
              WHERE %s AND pg_catalog.current_setting('max_replication_slots')::int
-                          - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_replication_slots) > ?
+                          - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_replication_slots) > ?::int
             """.formatted(ENABLED);
 
     private static final String SHOW = """
@@ -62,39 +61,45 @@ public final class WalRetention {
     private static final String ADVANCE = "SELECT pg_catalog.pg_replication_slot_advance(?, ?::pg_catalog.pg_lsn)";
 
     private final ServerContext server;
-    private final DecisionLogState decisions;
-    private final NodeId self;
-    private @Nullable Thread holder;
+    /// An error drops the temporary slots of a session, so this one is not shared.
+    private final KeptSession session;
+
     private @Nullable Lsn busyMark;
     private long busyUntil = System.nanoTime();
-    private String lastWarning = "";
+    private long dueAt = System.nanoTime();
+    private long version;
+    private boolean limitReported;
 
-    public WalRetention(ServerContext server, DecisionLogState decisions) {
+    WalRetention(ServerContext server) {
         this.server = server;
-        this.decisions = decisions;
-        this.self = server.config().node().id();
+        this.session = new KeptSession(() -> server.postgres().connect(TIMEOUT));
     }
 
-    /// Starts a thread that holds the slot while it is needed. Does not block.
-    public void maintain() {
-        // Permanent slots take over after a promotion.
-        boolean applies = !usesPermanentSlots() || RetentionRules.isCandidate(view(), self);
-        if (applies
-                && (holder == null || !holder.isAlive())
-                && decisions.isCaughtUp()
-                && isNeeded().orElse(false)) {
-            holder = Thread.ofPlatform().daemon().name("wal-retention").start(this::hold);
+    /// Holds the slot while it is needed. A server that does not respond keeps it.
+    void update() throws SQLException {
+        Assignment assignment = server.assignment();
+        ClusterView view = assignment.view();
+        ServerStatus status = server.observer().last().status();
+        boolean permanent = server.config().server().replication().slots();
+        boolean needed = assignment.hasPrimary()
+                && (status == null
+                        ? session.isOpen()
+                        : RetentionRules.isNeeded(
+                                view, assignment.self(), status.attached(), !permanent && isBusy(status)));
+        if (!needed) {
+            limitReported = false;
+            session.close();
+        } else if (view.version() != version || System.nanoTime() - dueAt >= 0) {
+            version = view.version();
+            // Permanent slots take over after a promotion.
+            boolean applies = !permanent || RetentionRules.isCandidate(view, assignment.self());
+            if (session.isOpen() || (applies && server.statusUnder(assignment).isPresent())) {
+                hold(assignment);
+            }
         }
     }
 
-    /// Returns empty while the server does not respond.
-    private Optional<Boolean> isNeeded() {
-        return Optional.ofNullable(server.observer().last().status())
-                .map(status -> RetentionRules.isNeeded(
-                        view(), self, status.attached(), !usesPermanentSlots() && isBusy(status)));
-    }
-
-    private synchronized boolean isBusy(ServerStatus status) {
+    private boolean isBusy(ServerStatus status) {
         Lsn position = status.wal().flushed();
         if (busyMark == null) {
             busyMark = position;
@@ -105,70 +110,57 @@ public final class WalRetention {
         return System.nanoTime() - busyUntil < 0;
     }
 
-    private void hold() {
-        long version = view().version();
-        try (Connection connection = server.postgres().connect(TIMEOUT)) {
-            boolean held = create(connection);
-            while (held) {
-                Pause.millis(INTERVAL_MILLIS);
-                if (!isNeeded().orElse(true) || server.state().isDetached()) {
-                    lastWarning = "";
-                    return;
-                }
-                held = advance(connection);
-            }
+    private void hold(Assignment assignment) throws SQLException {
+        boolean held = false;
+        try {
+            // Each other member may need a slot for streaming or for a base backup.
+            String spare = Integer.toString(assignment.view().members().size() - 1);
+            held = session.isOpen()
+                    ? advance(session.get(), assignment)
+                    : !SettingQuery.column(session.get(), CREATE, RetentionRules.SLOT, spare)
+                            .isEmpty();
         } catch (SQLException e) {
             if (server.observer().last().state() == ServerState.RUNNING) {
-                warn("Failed to retain WAL for the standbys: " + ServerContext.oneLine(e));
+                throw e;
             }
-        }
-        boolean _ = Pause.until(() -> view().version() != version, RETRY_DELAY, 50);
-    }
-
-    private boolean create(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(CREATE)) {
-            statement.setString(1, RetentionRules.SLOT);
-            // Each other member may need a slot for streaming or for a base backup.
-            statement.setInt(2, view().members().size() - 1);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next();
+        } finally {
+            dueAt = System.nanoTime() + (held ? INTERVAL : RETRY_DELAY).toNanos();
+            if (!held) {
+                session.close();
             }
         }
     }
 
     /// Returns false if the slot was invalidated or retention was disabled.
-    private boolean advance(Connection connection) throws SQLException {
-        try (PreparedStatement show = connection.prepareStatement(SHOW);
-                PreparedStatement advance = connection.prepareStatement(ADVANCE)) {
+    private boolean advance(Connection connection, Assignment assignment) throws SQLException {
+        try (PreparedStatement show = connection.prepareStatement(SHOW)) {
             show.setString(1, RetentionRules.SLOT);
             try (ResultSet row = show.executeQuery()) {
                 if (!row.next()) {
                     return false;
                 }
                 Lsn from = Lsn.parse(row.getString(1));
-                Lsn next = nextPosition(from, Lsn.parse(row.getString(2)), row.getLong(3), flushed(connection));
+                Lsn end = Lsn.parse(row.getString(2));
+                long free = server.directory().walBytesFree();
+                // Unknown free space must not lift the limit.
+                long limit =
+                        RetentionRules.limit(end.bytesAheadOf(from), free == Long.MAX_VALUE ? 0 : free, row.getLong(3));
+                List<String> downstream = RetentionRules.isCandidate(assignment.view(), assignment.self())
+                        ? List.of()
+                        : RetentionRules.downstream(assignment.view(), assignment.self());
+                Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed(connection));
+                if (end.bytesAheadOf(next) >= limit && !limitReported) {
+                    limitReported = true;
+                    LOG.warn(
+                            "The WAL retained for absent or lagging standbys has reached a quarter of the free disk space or"
+                                    + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
+                }
                 if (!next.equals(from)) {
-                    advance.setString(1, RetentionRules.SLOT);
-                    advance.setString(2, next.toString());
-                    advance.execute();
+                    SettingQuery.column(connection, ADVANCE, RetentionRules.SLOT, next.toString());
                 }
                 return true;
             }
         }
-    }
-
-    private Lsn nextPosition(Lsn from, Lsn end, long configuredLimit, Map<String, Lsn> flushed) {
-        long free = server.directory().walBytesFree();
-        // Unknown free space must not lift the limit.
-        long limit = RetentionRules.limit(end.bytesAheadOf(from), free == Long.MAX_VALUE ? 0 : free, configuredLimit);
-        List<String> downstream =
-                RetentionRules.isCandidate(view(), self) ? List.of() : RetentionRules.downstream(view(), self);
-        Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed);
-        if (end.bytesAheadOf(next) >= limit) {
-            warn("The WAL retained for absent or lagging standbys has reached a quarter of the free disk space or"
-                    + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
-        }
-        return next;
     }
 
     private static Map<String, Lsn> flushed(Connection connection) throws SQLException {
@@ -180,20 +172,5 @@ public final class WalRetention {
             }
         }
         return flushed;
-    }
-
-    private void warn(String message) {
-        if (!message.equals(lastWarning)) {
-            lastWarning = message;
-            LOG.warn("{}", message);
-        }
-    }
-
-    private boolean usesPermanentSlots() {
-        return server.config().server().replication().slots();
-    }
-
-    private ClusterView view() {
-        return decisions.log().view();
     }
 }

@@ -7,7 +7,7 @@ import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.peer.PeerHttp;
-import io.pgbaton.agent.slots.ReplicationSlots;
+import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.Operation;
@@ -29,7 +29,7 @@ public final class TaskSteps {
 
     private final ServerContext server;
     private final DecisionLogState decisions;
-    private final ReplicationSlots session;
+    private final KeptSession session;
     private final PeerHttp peers;
     private final Runnable publish;
     private volatile Optional<Fitness.Answer> answer = Optional.empty();
@@ -42,11 +42,7 @@ public final class TaskSteps {
     }
 
     public TaskSteps(
-            ServerContext server,
-            DecisionLogState decisions,
-            ReplicationSlots session,
-            PeerHttp peers,
-            Runnable publish) {
+            ServerContext server, DecisionLogState decisions, KeptSession session, PeerHttp peers, Runnable publish) {
         this.server = server;
         this.decisions = decisions;
         this.session = session;

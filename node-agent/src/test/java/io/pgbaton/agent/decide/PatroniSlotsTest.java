@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.report.Role;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,10 +17,14 @@ class PatroniSlotsTest {
 
     private static List<String> obsolete(ClusterView view, int node, String... attached) {
         List<SlotPlan.Slot> idle = Stream.of("n2", "n3", "not_joined", "barman")
-                .map(name -> new SlotPlan.Slot(name, false))
+                .map(name -> new SlotPlan.Slot(name, SlotPlan.Use.IDLE, false, false))
                 .toList();
-        return PatroniSlots.obsolete(
-                view, new NodeId(node), Set.of("n1", "n2", "n3", "not-joined"), idle, List.of(attached));
+        return SlotPlan.of(
+                        new Assignment(NodeMode.MANAGED, view, new NodeId(node)),
+                        new SlotPlan.Settings(false, Set.of("n1", "n2", "n3", "not-joined")),
+                        new SlotPlan.Server(
+                                node == 1 ? Role.PRIMARY : Role.STANDBY, node != 1, List.of(attached), idle, Set.of()))
+                .drop();
     }
 
     @Test

@@ -9,8 +9,10 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.report.Role;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PhysicalCopyPlanTest {
@@ -33,9 +35,12 @@ class PhysicalCopyPlanTest {
         NodeId standby = new NodeId(2);
         assertThat(PhysicalCopyPlan.wanted(VIEW, new NodeId(1))).isEmpty();
         assertThat(PhysicalCopyPlan.wanted(VIEW, standby)).containsExactly("barman", "repmgr_slot_3");
-        assertThat(SlotPlan.of(VIEW, standby, List.of(new SlotPlan.Slot("repmgr_slot_3", false)))
-                        .drop())
-                .isEmpty();
+        SlotPlan.Slot copy = new SlotPlan.Slot("repmgr_slot_3", SlotPlan.Use.IDLE, false, false);
+        SlotPlan plan = SlotPlan.of(
+                new Assignment(NodeMode.MANAGED, VIEW, standby),
+                new SlotPlan.Settings(true, Set.of()),
+                new SlotPlan.Server(Role.STANDBY, true, List.of(), List.of(copy), Set.of()));
+        assertThat(plan.drop()).isEmpty();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.pgbaton.agent.postgres.wal;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,15 @@ import java.time.Duration;
 public final class UpstreamQuery {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String DROP_LOST = """
+            SELECT pg_catalog.pg_drop_replication_slot(slot_name) FROM pg_catalog.pg_replication_slots
+             WHERE slot_name = ? AND wal_status = 'lost' AND NOT active
+            """;
+    private static final String CREATE = """
+            SELECT pg_catalog.pg_create_physical_replication_slot(?, true)
+             WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_replication_slots WHERE slot_name = ?)
+            """;
 
     private final Sessions sessions;
 
@@ -49,30 +59,16 @@ public final class UpstreamQuery {
         }
     }
 
-    /// Ensures that a physical slot with this name exists and returns the name. An invalidated slot (`wal_status`
-    /// is `lost`) is replaced.
-    public String createSlot(Conninfo upstream, String slot) throws SQLException {
+    /// Ensures that a physical slot with this name exists, and returns whether it is new. A lost one is replaced.
+    public boolean createSlot(Conninfo upstream, String slot) throws SQLException {
         try (Connection connection = sessions.open(upstream, TIMEOUT)) {
-            ensureSlot(connection, slot);
-            return slot;
+            return ensureSlot(connection, slot);
         }
     }
 
     /// Like [#createSlot], on an open connection.
-    public static void ensureSlot(Connection connection, String slot) throws SQLException {
-        try (var lost = connection.prepareStatement("""
-                        SELECT pg_catalog.pg_drop_replication_slot(slot_name) FROM pg_catalog.pg_replication_slots
-                         WHERE slot_name = ? AND wal_status = 'lost' AND NOT active
-                        """);
-                var statement = connection.prepareStatement("""
-                        SELECT pg_catalog.pg_create_physical_replication_slot(?, true)
-                         WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_replication_slots WHERE slot_name = ?)
-                        """)) {
-            lost.setString(1, slot);
-            lost.execute();
-            statement.setString(1, slot);
-            statement.setString(2, slot);
-            statement.execute();
-        }
+    public static boolean ensureSlot(Connection connection, String slot) throws SQLException {
+        SettingQuery.column(connection, DROP_LOST, slot);
+        return !SettingQuery.column(connection, CREATE, slot, slot).isEmpty();
     }
 }
