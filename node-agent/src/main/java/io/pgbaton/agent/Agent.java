@@ -158,9 +158,9 @@ final class Agent implements AutoCloseable {
                 new KeptSession(() -> server.postgres().connect(config.timing().hang()));
         this.slots = new ReplicationSlots(server, session);
         this.readiness = new ReadinessProbe(server, session);
-        this.standbyCluster = new StandbyCluster(server, decisions, this::describe);
+
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
-        this.parameters = new ParameterSync(server, decisions, readiness, this::publishAndDescribe);
+
         this.tasks = new TaskSteps(server, decisions, session, peers, this::describe);
         this.fitness = new FitnessWatch(server, decisions, session, readiness, peers, tasks, this::describe);
         this.pgBouncer = config.server()
@@ -178,6 +178,8 @@ final class Agent implements AutoCloseable {
                 leases,
                 new DecisionListener(decisions, leases, pgBouncer, wakeUp, threads.scheduler(), fitness, boot),
                 clock);
+        this.standbyCluster = new StandbyCluster(server, decisions, kafka.events(), this::describe);
+        this.parameters = new ParameterSync(server, decisions, kafka.events(), readiness, this::publishAndDescribe);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,
                 readiness,

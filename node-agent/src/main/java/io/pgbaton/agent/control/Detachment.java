@@ -5,7 +5,7 @@ import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.PeerRoles;
-import io.pgbaton.agent.settings.ReplicationSettings;
+import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.agent.state.StateDirectory;
@@ -32,9 +32,11 @@ final class Detachment {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final ReplicationSlots slots;
+    private final RequiredSettings settings;
     private final Path marker;
 
-    Detachment(ServerContext server, ClusterContext cluster, ReplicationSlots slots) {
+    Detachment(ServerContext server, ClusterContext cluster, ReplicationSlots slots, RequiredSettings settings) {
+        this.settings = settings;
         this.slots = slots;
         this.server = server;
         this.cluster = cluster;
@@ -52,9 +54,8 @@ final class Detachment {
             if (server.observer().last().role() == Role.PRIMARY && isCurrentPrimary()) {
                 DurableFiles.delete(server.directory().path().resolve("standby.signal"));
             }
-            if (server.observer().last().state() == ServerState.RUNNING) {
-                resetSettings();
-            } else {
+            resetSettings();
+            if (server.observer().last().state() != ServerState.RUNNING) {
                 start();
             }
             DurableFiles.replace(marker, cluster.leases().boot());
@@ -79,16 +80,7 @@ final class Detachment {
         try {
 
             slots.handOver();
-            server.postgres().reset("restart_after_crash");
-            if (server.observer().last().runsAs(Role.STANDBY)) {
-
-                for (String name : new ReplicationSettings(
-                                server.config(), cluster.decisions().log()::view)
-                        .standbyOnly()
-                        .keySet()) {
-                    server.postgres().reset(name);
-                }
-            }
+            settings.handOver(server.assignment());
             // This goes last, because postgresql.conf may be read-only.
             if (!server.config().server().patroniMembers().isEmpty()) {
 

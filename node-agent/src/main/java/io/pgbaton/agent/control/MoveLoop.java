@@ -25,6 +25,7 @@ import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.rejoin.StandbyMoves;
+import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.agent.slots.ReplicationSlots;
 import io.pgbaton.agent.state.LineageFile;
 import io.pgbaton.agent.state.StateFileException;
@@ -88,12 +89,13 @@ public final class MoveLoop {
         this.archive = new ArchiveHandover(server, cluster.events());
         this.promotion =
                 new Promotion(server, cluster, session, new PrimaryPreparation(server, commits, archive), lineage);
-        this.standbyMoves = new StandbyMoves(server, cluster, lineage);
+        this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
+        this.standbyMoves = new StandbyMoves(server, cluster, lineage, requiredSettings);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
         this.standbyCluster = standbyCluster;
-        this.detachment = new Detachment(server, cluster, slots);
-        this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
+        this.detachment = new Detachment(server, cluster, slots, requiredSettings);
+
         this.serviceOrders = new ServiceActions(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);
     }
@@ -151,19 +153,24 @@ public final class MoveLoop {
             // Create the scope before observing, so that any later decision preempts the move.
             MoveScope scope = new MoveScope(cluster.decisions());
             serviceOrders.expireOldRequests();
-            MoveSituation situation = situation();
+            cluster.leases().applyGuardFence();
+            // A log that is still being read may show a policy that has long been replaced.
+            boolean caughtUp = cluster.decisions().isCaughtUp();
+            DecisionLog log = cluster.decisions().log();
+            Assignment assignment = server.assignments().forMove(log, caughtUp);
+            MoveSituation situation = situation(log, caughtUp, assignment);
             Move move = Reconciler.next(situation);
             messages.log(move);
             standbyCluster.maintain();
             if (!situation.mode().controlsServer() || move instanceof Move.Detach) {
-                requiredSettings.suspend();
+
                 return move instanceof Move.Stay ? POLL_MILLIS : after(move, execute(move, scope));
             }
             if (situation.mode() != NodeMode.EXTERNAL) {
                 catchUp.finishIfStreaming(server.observer().last());
             }
             if (!(move instanceof Move.Refuse)) {
-                requiredSettings.enforce();
+                requiredSettings.enforce(assignment, move);
             }
             if (move instanceof Move.Fence || move instanceof Move.Start || move instanceof Move.Rejoin) {
                 lineage.recordIfWritable(server.observer().last(), server.directory()::lastLocalTimeline);
@@ -214,11 +221,7 @@ public final class MoveLoop {
         }
     }
 
-    private MoveSituation situation() {
-        cluster.leases().applyGuardFence();
-        // A log that is still being read may show a policy that has long been replaced.
-        boolean caughtUp = cluster.decisions().isCaughtUp();
-        DecisionLog log = cluster.decisions().log();
+    private MoveSituation situation(DecisionLog log, boolean caughtUp, Assignment assignment) {
         if (caughtUp) {
             cluster.leases().cover(log.view());
         }
@@ -229,7 +232,6 @@ public final class MoveLoop {
         MoveSituation.Upstream upstream = new MoveSituation.Upstream(
                 standbyMoves.upstreamOf(observation).orElse(null), observation.streams(), detached);
         long now = cluster.leases().now();
-        Assignment assignment = server.assignments().forMove(log, caughtUp);
         return new MoveSituation(
                 assignment.mode(),
                 log,
@@ -291,14 +293,8 @@ public final class MoveLoop {
             case Move.Promote promote -> promotion.promote(promote.command());
             case Move.Adopt adopt -> adoption.adopt(adopt);
             case Move.Follow follow -> standbyMoves.follow(follow, scope);
-            case Move.Rejoin rejoin -> {
-                requiredSettings.reset();
-                yield standbyMoves.rejoin(rejoin, scope);
-            }
-            case Move.Clone clone -> {
-                requiredSettings.reset();
-                yield standbyMoves.copy(clone);
-            }
+            case Move.Rejoin rejoin -> standbyMoves.rejoin(rejoin, scope);
+            case Move.Clone clone -> standbyMoves.copy(clone);
         };
     }
 

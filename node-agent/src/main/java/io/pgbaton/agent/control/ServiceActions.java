@@ -101,7 +101,7 @@ final class ServiceActions {
         if (problem.isPresent()) {
             return Postgres.Outcome.failed(problem.get());
         }
-        Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
+        Postgres.Outcome started = ManagedParameters.start(server, cluster, START_TIMEOUT);
         server.observer().observe();
         return started.done() ? Postgres.Outcome.done("server restarted" + ended.message()) : started;
     }
@@ -119,7 +119,7 @@ final class ServiceActions {
 
     private Optional<String> checkBeforeStart() {
         try {
-            return new InheritedSettingsRepair(server, cluster).beforeStart();
+            return new InheritedSettingsRepair(server, cluster.events()).beforeStart();
         } catch (IOException e) {
             return Optional.of(ServerContext.oneLine(e));
         }

@@ -9,6 +9,8 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.RemoteSession;
 import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.report.AgentReport;
@@ -43,13 +45,15 @@ public final class StandbyCluster {
     private final ServerContext server;
     private final DecisionLogState decisions;
 
+    private final AppliedSettings applied;
     private final Runnable onChange;
     private final Map<Conninfo, RemoteSession> sessions = new HashMap<>();
     private final LogThrottle warnings = new LogThrottle();
     private long checkedAt = System.nanoTime() - INTERVAL_NANOS;
     private long leaderSeenAt = System.nanoTime();
 
-    public StandbyCluster(ServerContext server, DecisionLogState decisions, Runnable onChange) {
+    public StandbyCluster(ServerContext server, DecisionLogState decisions, Events events, Runnable onChange) {
+        this.applied = new AppliedSettings(server, events, "source-settings");
         this.server = server;
         this.decisions = decisions;
 
@@ -172,20 +176,20 @@ public final class StandbyCluster {
                 "synchronous_standby_names",
                 ""));
         source.restoreCommand().ifPresent(command -> settings.put("restore_command", command));
-        settings.entrySet()
-                .removeIf(setting ->
-                        server.directory().autoConf().get(setting.getKey()).equals(Optional.of(setting.getValue())));
+        Map<String, String> found = server.directory().autoConf().values();
+        Map<String, String> changes = applied.outstanding(settings, found);
         if (source.restoreCommand().isPresent() && !server.state().isCatchingUp()) {
             // Lets the server restore history files, and removes the command after the promotion.
             server.state().markCatchingUp();
         }
-        if (!settings.isEmpty()) {
-            server.postgres().configure(settings);
+        if (!changes.isEmpty()) {
+            server.postgres().configure(changes);
             LOG.info(
                     "Following {}",
                     leader.map(address -> "the standby leader at " + address.endpoint())
                             .orElse("the external source as the standby leader"));
             onChange.run();
         }
+        applied.applied(settings, found);
     }
 }

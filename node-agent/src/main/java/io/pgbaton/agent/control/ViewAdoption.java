@@ -9,14 +9,12 @@ import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.report.Events;
-import io.pgbaton.contracts.EventKind;
+import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.text.PrintableText;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,11 +96,7 @@ final class ViewAdoption {
                 "Reverted a manual change of synchronous_standby_names to '" + PrintableText.shortened(found, 200)
                         + "'. A failover can lose the commits made in between until the standbys have received them."
                         + " To change synchronous replication, run `pgbaton cluster policy set`.";
-        LOG.warn("{}", details);
-        cluster.events()
-                .emit(
-                        EventKind.SETTING_OVERRULED,
-                        Events.Content.succeeded(details, Map.of("setting", "synchronous_standby_names")));
+        AppliedSettings.report(cluster.events(), "synchronous_standby_names", details);
     }
 
     /// The setting has no effect on a standby. It is set early so that it is already active at promotion.

@@ -32,7 +32,7 @@ final class StandbySettingsRaise {
         this.server = server;
         this.cluster = cluster;
         this.session = session;
-        this.inherited = new InheritedSettingsRepair(server, cluster);
+        this.inherited = new InheritedSettingsRepair(server, cluster.events());
     }
 
     /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
@@ -54,7 +54,7 @@ final class StandbySettingsRaise {
             throw new IOException(problem.get());
         }
         Postgres.Outcome started =
-                ManagedParameters.of(server, cluster).start(server.timeouts().promote());
+                ManagedParameters.start(server, cluster, server.timeouts().promote());
         if (!started.done()) {
             throw new IOException(started.message());
         }

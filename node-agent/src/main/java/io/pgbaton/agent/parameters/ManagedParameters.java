@@ -3,6 +3,8 @@ package io.pgbaton.agent.parameters;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.ClusterParameters.Difference;
@@ -27,8 +29,13 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
     /// Keeps the periodic update from editing the files during a start.
     private static final Object LOCK = new Object();
 
-    public static ManagedParameters of(ServerContext server, ClusterContext cluster) {
-        return new ManagedParameters(server, cluster.decisions().log().view());
+    /// Starts the server with the parameters of the latest view.
+    public static Postgres.Outcome start(ServerContext server, ClusterContext cluster, Duration timeout) {
+        return new ManagedParameters(server, cluster.decisions().log().view()).start(cluster.events(), timeout);
+    }
+
+    private AppliedSettings applied(Events events) {
+        return new AppliedSettings(server, events, "parameters");
     }
 
     private ClusterParameters wanted() {
@@ -71,7 +78,7 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
     }
 
     /// Writes all outstanding edits, or none and returns the reason. `writable` is checked just before the write.
-    Optional<String> apply(BooleanSupplier writable) throws IOException {
+    Optional<String> apply(Events events, BooleanSupplier writable) throws IOException {
         // The parameters of a removed or upgraded cluster may not suit this data.
         if (server.directory()
                 .control()
@@ -87,6 +94,7 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
             if (ledger.failedRevision() == wanted().revision()) {
                 return Optional.of(ledger.failure());
             }
+            Map<String, String> found = server.directory().autoConf().values();
             List<Difference> changes = outstanding();
             if (!changes.isEmpty()) {
                 ParameterTrial trial = new ParameterTrial(server, "new-parameters");
@@ -102,19 +110,19 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
                 LOG.info("Applied revision {} of the cluster's parameters: {}", wanted().revision(), names(changes));
             }
             file().retain(wanted().values().keySet());
+            applied(events).applied(wanted().values(), found);
             return Optional.empty();
         }
     }
 
-    /// Starts the server with the view's parameters. If that fails, it tries the values of the last successful
-    /// start.
-    public Postgres.Outcome start(Duration timeout) {
+    /// If the start fails, it tries the values of the last successful one.
+    private Postgres.Outcome start(Events events, Duration timeout) {
         synchronized (LOCK) {
             try {
                 // The cause of an earlier failure may be gone.
                 ParameterFile.Ledger before = file().read();
                 file().write(new ParameterFile.Ledger(before.original(), before.started(), 0, ""));
-                apply(() -> true)
+                apply(events, () -> true)
                         .ifPresent(why -> LOG.warn("Starting without the cluster's latest parameters: {}", why));
             } catch (IOException e) {
                 LOG.warn("Failed to apply the cluster's parameters: {}", ServerContext.oneLine(e));
@@ -122,7 +130,7 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
             Postgres.Outcome outcome = server.postgres().start(timeout);
             try {
                 if (!outcome.done()) {
-                    return startWithPreviousValues(outcome, timeout);
+                    return startWithPreviousValues(events, outcome, timeout);
                 }
                 ParameterFile.Ledger ledger = file().read();
                 file().write(new ParameterFile.Ledger(
@@ -135,12 +143,14 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
     }
 
     /// If this start fails too, the parameters are not the cause, and the next attempt applies them again.
-    private Postgres.Outcome startWithPreviousValues(Postgres.Outcome failed, Duration timeout) throws IOException {
+    private Postgres.Outcome startWithPreviousValues(Events events, Postgres.Outcome failed, Duration timeout)
+            throws IOException {
         List<Difference> undo = file().changesTo(file().read().started());
         if (undo.isEmpty()) {
             return failed;
         }
         file().apply(undo, _ -> false);
+        applied(events).applied(Map.of(), Map.of());
         Postgres.Outcome outcome = server.postgres().start(timeout);
         if (outcome.done()) {
             String failure = "PostgreSQL did not start with the new " + names(undo)

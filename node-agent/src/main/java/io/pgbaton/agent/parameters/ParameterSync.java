@@ -6,6 +6,7 @@ import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.agent.postgres.StandbyMinimums;
+import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
@@ -34,6 +35,7 @@ public final class ParameterSync {
     private final ServerContext server;
     private final DecisionLogState decisions;
     private final ReadinessProbe vitals;
+    private final Events events;
     private final Runnable publish;
 
     private volatile @Nullable ParameterReport report;
@@ -50,7 +52,9 @@ public final class ParameterSync {
             List<String> pendingRestart) {}
 
     /// `publish` sends a heartbeat and then the node's description.
-    public ParameterSync(ServerContext server, DecisionLogState decisions, ReadinessProbe vitals, Runnable publish) {
+    public ParameterSync(
+            ServerContext server, DecisionLogState decisions, Events events, ReadinessProbe vitals, Runnable publish) {
+        this.events = events;
         this.server = server;
         this.decisions = decisions;
         this.vitals = vitals;
@@ -93,7 +97,7 @@ public final class ParameterSync {
                         || !parameters.outstanding().isEmpty());
         processed = null;
         clearPendingRestarts(parameters.outstanding(), inputs.pendingRestart());
-        Optional<String> problem = parameters.apply(server::isManagedAndRunning);
+        Optional<String> problem = parameters.apply(events, server::isManagedAndRunning);
         if (needsReload && problem.isEmpty()) {
             server.reloadAndWait();
         }

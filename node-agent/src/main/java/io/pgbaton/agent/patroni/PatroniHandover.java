@@ -6,6 +6,8 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.AutoConf;
+import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.RemoteSession;
 import io.pgbaton.agent.postgres.SettingQuery;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -14,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -119,13 +120,15 @@ public final class PatroniHandover {
         AutoConf own = server.directory().autoConf();
         Map<String, String> moved = new TreeMap<>();
         PATRONI_SETTINGS.forEach(name -> own.get(name).ifPresent(value -> moved.put(name, value)));
-        try (Connection connection =
-                server.postgres().connect(server.config().timing().hang())) {
-            Path file = Path.of(SettingQuery.current(connection, "config_file")).toRealPath();
-            Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
-            new AutoConf(file).set(moved);
-            Files.setPosixFilePermissions(file, mode);
-        }
+        InheritedSettings files =
+                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+        Path file = server.directory()
+                .path()
+                .resolve(files.configured("config_file"))
+                .toRealPath();
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+        new AutoConf(file).set(moved);
+        Files.setPosixFilePermissions(file, mode);
         for (String name : moved.keySet()) {
             server.postgres().reset(name);
         }

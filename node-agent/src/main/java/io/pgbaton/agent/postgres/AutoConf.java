@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +29,19 @@ public final class AutoConf {
 
     /// Returns the last value of the setting, as PostgreSQL does. Empty if it is not set or the file is unreadable.
     public Optional<String> get(String name) {
+        return Optional.ofNullable(values().get(name));
+    }
+
+    /// Like [#get], for all settings.
+    public Map<String, String> values() {
+        Map<String, String> values = new HashMap<>();
         try {
-            Optional<String> found = Optional.empty();
-            for (String line : lines()) {
-                if (nameOf(line).equals(name)) {
-                    found = Optional.of(valueOf(line));
-                }
-            }
-            return found;
-        } catch (IOException e) {
-            return Optional.empty();
+            lines().forEach(line -> values.put(nameOf(line), valueOf(line)));
+        } catch (IOException _) {
+            return Map.of();
         }
+        values.remove("");
+        return values;
     }
 
     /// Sets values. Writes nothing if a value contains a line break, which would inject another setting.

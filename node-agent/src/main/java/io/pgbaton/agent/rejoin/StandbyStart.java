@@ -8,8 +8,8 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
 import io.pgbaton.agent.settings.ReplicationSettings;
+import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
@@ -31,16 +31,20 @@ final class StandbyStart {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
-    private final InheritedSettingsRepair inheritedSettings;
+    private final RequiredSettings settings;
     private boolean lastStartSucceeded;
     private Optional<String> lastError = Optional.empty();
     private int failures;
 
-    StandbyStart(ServerContext server, ClusterContext cluster, ReplicationSettings replicationSettings) {
+    StandbyStart(
+            ServerContext server,
+            ClusterContext cluster,
+            ReplicationSettings replicationSettings,
+            RequiredSettings settings) {
         this.server = server;
         this.cluster = cluster;
         this.replicationSettings = replicationSettings;
-        this.inheritedSettings = new InheritedSettingsRepair(server, cluster);
+        this.settings = settings;
     }
 
     MoveResult run(Move.Source source) {
@@ -68,14 +72,14 @@ final class StandbyStart {
 
     private MoveResult configureAndStart(Move.Source source) {
         try {
-            Optional<String> problem = inheritedSettings.beforeStart();
+            Optional<String> problem = settings.beforeStart();
             if (problem.isPresent()) {
                 return MoveResult.failed(problem.get());
             }
             if (server.directory().isUnstartedBackup()) {
                 server.state().markReplaced();
             }
-            server.postgres().configure(replicationSettings.required(server.isRestoring()));
+
             switch (source) {
                 case Move.AsConfigured _ -> {}
                 case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
@@ -84,7 +88,7 @@ final class StandbyStart {
                             .configure(replicationSettings.toFollow(replicationSettings.conninfoOf(
                                     cluster.decisions().log().view(), upstream)));
             }
-            Postgres.Outcome started = ManagedParameters.of(server, cluster).start(START_TIMEOUT);
+            Postgres.Outcome started = ManagedParameters.start(server, cluster, START_TIMEOUT);
             server.observer().observe();
             cluster.heartbeats().publish();
             return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());

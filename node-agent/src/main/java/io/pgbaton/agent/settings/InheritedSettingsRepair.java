@@ -1,6 +1,5 @@
 package io.pgbaton.agent.settings;
 
-import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
@@ -8,15 +7,11 @@ import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.contracts.EventKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,20 +28,18 @@ public final class InheritedSettingsRepair {
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private static final long RELOAD_POLL_NANOS = Duration.ofSeconds(5).toNanos();
-
     private final ServerContext server;
-    private final ClusterContext cluster;
+    private final Events events;
     private final InheritedSettings inherited;
     private @Nullable FileTime lastChecked;
-    private long reloadPolledAt = System.nanoTime() - RELOAD_POLL_NANOS;
+
     private String lastReload = "";
     private long failedAt;
     private String lastFailure = "";
 
-    public InheritedSettingsRepair(ServerContext server, ClusterContext cluster) {
+    public InheritedSettingsRepair(ServerContext server, Events events) {
         this.server = server;
-        this.cluster = cluster;
+        this.events = events;
         this.inherited =
                 new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
     }
@@ -62,7 +55,7 @@ public final class InheritedSettingsRepair {
 
     /// Checks a running server through an existing session. Every election modifies the file, and a new login with
     /// TLS and SCRAM would be the slowest step of the election.
-    public void check(SessionSupplier session) throws IOException {
+    void check(SessionSupplier session, String generation) throws IOException {
         FileTime lastModified = lastModified();
         boolean wait = !lastFailure.isEmpty() && System.nanoTime() - failedAt < RETRY_NANOS;
         if (wait) {
@@ -70,7 +63,7 @@ public final class InheritedSettingsRepair {
         }
         try {
             if (lastModified.equals(lastChecked)) {
-                checkAfterReload(session);
+                checkAfterReload(generation);
                 return;
             }
             // Both calls read the file. In this order, a value that is set between them is also reported.
@@ -96,12 +89,7 @@ public final class InheritedSettingsRepair {
     }
 
     /// An edit of `postgresql.conf` leaves `postgresql.auto.conf` unchanged, but is followed by a reload.
-    private void checkAfterReload(SessionSupplier session) throws SQLException, IOException {
-        if (System.nanoTime() - reloadPolledAt < RELOAD_POLL_NANOS) {
-            return;
-        }
-        reloadPolledAt = System.nanoTime();
-        String reload = reloadTime(session.borrow());
+    private void checkAfterReload(String reload) throws SQLException, IOException {
         if (reload.equals(lastReload)) {
             return;
         }
@@ -115,25 +103,12 @@ public final class InheritedSettingsRepair {
         lastChecked = null;
     }
 
-    private static String reloadTime(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_catalog.pg_conf_load_time()")) {
-            return row.next() ? String.valueOf(row.getString(1)) : "";
-        }
-    }
-
     private FileTime lastModified() throws IOException {
         Path file = server.directory().path().resolve("postgresql.auto.conf");
         return Files.exists(file) ? Files.getLastModifiedTime(file) : FileTime.fromMillis(0);
     }
 
     private void report(List<SettingOverride> overruled) {
-        for (SettingOverride setting : overruled) {
-            LOG.warn("{}", setting.message());
-            cluster.events()
-                    .emit(
-                            EventKind.SETTING_OVERRULED,
-                            Events.Content.succeeded(setting.message(), Map.of("setting", setting.name())));
-        }
+        overruled.forEach(setting -> AppliedSettings.report(events, setting.name(), setting.message()));
     }
 }

@@ -2,6 +2,7 @@ package io.pgbaton.agent.settings;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.MemberAddress;
@@ -18,12 +19,6 @@ import java.util.function.Supplier;
 /// Builds the connection strings for other nodes, and the settings that make the local server stream from one of
 /// them.
 public final class ReplicationSettings {
-
-    /// The settings of every managed server: no restart without the agent (rule L5), and following new timelines.
-    public static final Map<String, String> ALWAYS =
-            Map.of("restart_after_crash", "off", "recovery_target_timeline", "latest");
-
-    static final String APPLY_DELAY = "recovery_min_apply_delay";
 
     private final AgentConfig config;
     private final Supplier<ClusterView> view;
@@ -96,48 +91,10 @@ public final class ReplicationSettings {
         return forStreaming(upstream).with("application_name", ChildNodes.BACKUP);
     }
 
-    /// Returns the settings that a server needs while it is a standby. A point-in-time recovery (`restoring`) keeps
-    /// its own target timeline.
-    public Map<String, String> required(boolean restoring) {
-        Map<String, String> settings = new LinkedHashMap<>(ALWAYS);
-        settings.putAll(standbyOnly());
-        if (restoring) {
-            settings.remove("recovery_target_timeline");
-        }
-        return settings;
-    }
-
-    /// Returns the timeouts of a standby. A primary must not have them, because they also apply to its logical
-    /// subscriptions.
-    ///
-    /// A WAL receiver pings a silent upstream after half of `wal_receiver_timeout`. With that timeout set to the
-    /// lease, a standby always receives a message from an idle but healthy primary within one lease. Silence is
-    /// then meaningful when the standby is asked for its promise (rule F3), which it would not be with the default
-    /// of 60 s. The retry interval makes it notice WAL that arrives in `pg_wal` promptly.
-    public Map<String, String> standbyOnly() {
-        return Map.of(
-                "wal_retrieve_retry_interval",
-                "250ms",
-                "wal_receiver_timeout",
-                view.get()
-                                .policy()
-                                .overrides()
-                                .leaseMillis(config.timing().lease().toMillis()) + "ms");
-    }
-
-    /// Returns the apply delay for a streaming server. The setting persists across restarts.
-    public Map<String, String> delayed() {
-        return config.server()
-                .replication()
-                .applyDelay()
-                .map(delay -> Map.of(APPLY_DELAY, delay))
-                .orElse(Map.of());
-    }
-
     /// Disables the apply delay for a fresh copy, which would otherwise not stream until the delay has passed. This
     /// also clears a delay inherited from the source.
     public static Map<String, String> undelayed() {
-        return Map.of(APPLY_DELAY, "0");
+        return Map.of(SettingPlan.APPLY_DELAY, "0");
     }
 
     public String slot() {

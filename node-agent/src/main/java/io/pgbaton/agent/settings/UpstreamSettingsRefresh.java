@@ -1,6 +1,7 @@
 package io.pgbaton.agent.settings;
 
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// Applies changes to a standby that is already streaming: a new node name, and new replication settings in
 /// agent.conf. Otherwise they would take effect only at the next change of upstream.
-public final class UpstreamSettingsRefresh {
+final class UpstreamSettingsRefresh {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamSettingsRefresh.class);
     private static final String CONNINFO = "primary_conninfo";
@@ -41,7 +42,7 @@ public final class UpstreamSettingsRefresh {
     private boolean compared;
     private @Nullable Long waitingSince;
 
-    public UpstreamSettingsRefresh(ServerContext server, ReplicationSettings settings) {
+    UpstreamSettingsRefresh(ServerContext server, ReplicationSettings settings) {
         this.server = server;
         this.settings = settings;
         this.applied = new AutoConf(server.state().path().resolve("replication"));
@@ -49,7 +50,7 @@ public final class UpstreamSettingsRefresh {
 
     /// Reads `primary_conninfo` from the file, because an election may have cleared it since the last observation
     /// (rule F4).
-    public void apply(Observation observation, ClusterView view) throws IOException, SQLException {
+    void apply(Observation observation, ClusterView view) throws IOException, SQLException {
         ServerStatus status = observation.status();
         if (!observation.streams() || status == null) {
             return;
@@ -91,9 +92,9 @@ public final class UpstreamSettingsRefresh {
                         .without("application_name")
                         .format());
         current.put(
-                ReplicationSettings.APPLY_DELAY,
+                SettingPlan.APPLY_DELAY,
                 server.config().server().replication().applyDelay().orElse("0"));
-        wanted.put(ReplicationSettings.APPLY_DELAY, current.get(ReplicationSettings.APPLY_DELAY));
+        wanted.put(SettingPlan.APPLY_DELAY, current.get(SettingPlan.APPLY_DELAY));
         // Patroni's connection depends on its member slot and on a password file that only Patroni maintains.
         boolean fromPatroni = !server.config().server().patroniMembers().isEmpty()
                 && server.directory().autoConf().get("primary_slot_name").isEmpty();

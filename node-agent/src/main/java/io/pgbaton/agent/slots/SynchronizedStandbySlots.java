@@ -1,6 +1,7 @@
 package io.pgbaton.agent.slots;
 
 import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.move.ServerContext;
@@ -15,7 +16,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// receives changes that a failover could lose. Other entries of the setting are kept.
 public final class SynchronizedStandbySlots {
 
-    public static final String SETTING = "synchronized_standby_slots";
+    private static final String SETTING = SettingPlan.SYNCHRONIZED_SLOTS;
 
     private static final Logger LOG = LoggerFactory.getLogger(SynchronizedStandbySlots.class);
     private static final long INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
@@ -56,11 +56,7 @@ public final class SynchronizedStandbySlots {
         if (!isSupported()) {
             return;
         }
-        List<String> current = Stream.of(
-                        SettingQuery.current(connection, SETTING).split(",", -1))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        List<String> current = SettingPlan.slotNames(SettingQuery.current(connection, SETTING));
         boolean enabled =
                 SettingQuery.current(connection, "sync_replication_slots").equals("on")
                         || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);

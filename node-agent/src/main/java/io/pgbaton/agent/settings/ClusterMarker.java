@@ -1,11 +1,10 @@
-package io.pgbaton.agent.control;
+package io.pgbaton.agent.settings;
 
+import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.slots.SynchronizedStandbySlots;
 import io.pgbaton.agent.state.DurableFiles;
-import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.text.PrintableText;
@@ -16,14 +15,10 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Records in the data directory which cluster it belongs to. A copy that is given to another cluster, such as a
 /// staging system, is detached from the original before it starts.
 final class ClusterMarker {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterMarker.class);
 
     private final ServerContext server;
     private final Events events;
@@ -56,10 +51,7 @@ final class ClusterMarker {
     private void detach(String original) throws IOException, SQLException {
         Map<String, String> settings = new HashMap<>();
         for (String name : List.of(
-                "primary_conninfo",
-                "primary_slot_name",
-                "synchronous_standby_names",
-                SynchronizedStandbySlots.SETTING)) {
+                "primary_conninfo", "primary_slot_name", "synchronous_standby_names", SettingPlan.SYNCHRONIZED_SLOTS)) {
             server.directory()
                     .autoConf()
                     .get(name)
@@ -69,8 +61,6 @@ final class ClusterMarker {
         server.postgres().configure(settings);
         String details = "The data directory is a copy from cluster " + PrintableText.of(original)
                 + ", and was detached from its nodes. Before you register it as a primary, change archive_command and restore_command and disable its subscriptions.";
-        LOG.warn("{}", details);
-        events.emit(
-                EventKind.SETTING_OVERRULED, Events.Content.succeeded(details, Map.of("setting", "primary_conninfo")));
+        AppliedSettings.report(events, "primary_conninfo", details);
     }
 }
