@@ -34,6 +34,10 @@ public final class ClusterDetachCommand implements Verb {
         OperatorRequest request = new OperatorRequest(
                 "detachment of " + clusterId, clusterId, new Request.DetachCluster(), Duration.ofSeconds(45));
         return new RequestRunner(session, options)
-                .run(request, ExitCode.BAD_CONFIG, "cluster " + clusterId + " is detached");
+                .run(
+                        request,
+                        ExitCode.BAD_CONFIG,
+                        "cluster " + clusterId
+                                + " is detached. After a reboot, its primary is read-only until the agents of all other servers respond or you run `pg_ctl promote`");
     }
 }

@@ -108,7 +108,8 @@ public final class MoveLoop {
     private void run(LeaseAfterRestart restart) {
         try {
             if (server.state().isDetached()) {
-                detachment.resume();
+                server.observer().observe();
+                detachment.endLease();
             } else {
                 resumeLeaseOrFence(restart);
                 standbyMoves.cleanUp();
@@ -164,7 +165,11 @@ public final class MoveLoop {
             standbyCluster.maintain();
             if (!situation.mode().controlsServer() || move instanceof Move.Detach) {
 
-                return move instanceof Move.Stay ? POLL_MILLIS : after(move, execute(move, scope));
+                if (move instanceof Move.Stay) {
+                    detachment.maintain(assignment);
+                    return POLL_MILLIS;
+                }
+                return after(move, execute(move, scope));
             }
             if (situation.mode() != NodeMode.EXTERNAL) {
                 catchUp.finishIfStreaming(server.observer().last());

@@ -115,8 +115,19 @@ public final class PatroniHandover {
         }
     }
 
-    /// Moves the replication settings to `postgresql.conf` without changing their values, so that Patroni can.
-    public static void returnSettings(ServerContext server) throws SQLException, IOException {
+    /// Moves the replication settings of an adopted cluster to `postgresql.conf` without changing their values, so
+    /// that Patroni can. That file may be read-only.
+    public static void returnSettings(ServerContext server) throws SQLException {
+        try {
+            if (!server.config().server().patroniMembers().isEmpty()) {
+                moveSettings(server);
+            }
+        } catch (IOException e) {
+            LOG.warn("Failed to move the replication settings to postgresql.conf: {}", ServerContext.oneLine(e));
+        }
+    }
+
+    private static void moveSettings(ServerContext server) throws SQLException, IOException {
         AutoConf own = server.directory().autoConf();
         Map<String, String> moved = new TreeMap<>();
         PATRONI_SETTINGS.forEach(name -> own.get(name).ifPresent(value -> moved.put(name, value)));

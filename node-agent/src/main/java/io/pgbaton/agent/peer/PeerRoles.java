@@ -1,13 +1,14 @@
 package io.pgbaton.agent.peer;
 
+import io.pgbaton.agent.decide.StartRight;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
-import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,20 +22,17 @@ public record PeerRoles(PeerHttp http) {
 
     public record Status(Heartbeat heartbeat, NodeDescribed described) {}
 
-    /// Returns another member of `view` whose agent responds and reports a writable server.
-    public Optional<NodeId> otherPrimary(ClusterView view) {
-        return view.servers().stream()
-                .filter(member -> !member.node().equals(http.self().id()))
-                .flatMap(member -> PeerHttp.endpoint(member, "/api/v1/node").stream())
-                .filter(this::isPrimary)
-                .map(PeerHttp.Endpoint::node)
-                .findFirst();
-    }
-
-    private boolean isPrimary(PeerHttp.Endpoint endpoint) {
-        return status(endpoint)
-                .filter(status -> status.heartbeat().servesAs(Role.PRIMARY))
-                .isPresent();
+    /// Returns the responses that decide whether a detached server may start writable.
+    public Map<NodeId, StartRight.Peer> peers(ClusterView view) {
+        Map<NodeId, StartRight.Peer> peers = new HashMap<>();
+        all(view)
+                .forEach((node, status) -> peers.put(
+                        node,
+                        new StartRight.Peer(
+                                status.described().agent() != null
+                                        && status.described().agent().detached(),
+                                status.heartbeat())));
+        return peers;
     }
 
     /// Returns the status of each server whose agent responds.

@@ -3,9 +3,7 @@ package io.pgbaton.agent.postgres;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.state.FileErrors;
-import io.pgbaton.agent.state.StateDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -66,6 +64,16 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public Outcome start(Duration timeout) {
+        try {
+            directory.ensureStandbySignal();
+        } catch (IOException e) {
+            return Outcome.failed("cannot write to the data directory: " + FileErrors.describe(e));
+        }
+        return startAsConfigured(timeout);
+    }
+
+    @Override
+    public Outcome startAsConfigured(Duration timeout) {
         if (processes.postmaster().isPresent()) {
             return Outcome.done("already running");
         }
@@ -77,9 +85,7 @@ public final class LocalPostgres implements Postgres {
             return Outcome.failed("the killed postmaster is a zombie: its parent process does not reap it");
         }
         try {
-            if (!Files.exists(config.local().stateDirectory().resolve(StateDirectory.DETACHED))) {
-                directory.ensureStandbySignal();
-            }
+
             new TimelinePlaceholders(directory).removeUnused();
             StaleLockFiles locks = new StaleLockFiles(directory);
             locks.repair();

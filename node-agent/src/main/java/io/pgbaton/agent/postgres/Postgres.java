@@ -14,6 +14,9 @@ public interface Postgres {
     /// Starts the server as a standby and waits until its postmaster is running.
     Outcome start(Duration timeout);
 
+    /// Like [#start], but creates no `standby.signal`. Only a detached server may start so (rule C3).
+    Outcome startAsConfigured(Duration timeout);
+
     /// Shuts down with a checkpoint that standbys receive in full. Kills the server if the checkpoint makes no
     /// progress for `timeout`.
     Outcome stopCleanly(Duration timeout);

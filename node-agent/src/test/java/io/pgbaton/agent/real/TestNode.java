@@ -250,6 +250,14 @@ final class TestNode implements AutoCloseable {
         }
     }
 
+    /// Kills the host of a detached node, so that its next agent finds another boot.
+    void rebootWhileDetached() throws IOException {
+        killHost();
+        Path marker = stateDirectory().resolve("detached");
+        Files.writeString(marker, Files.readString(marker).replaceFirst("^\\S+", "earlier-boot"));
+        startAgent();
+    }
+
     /// Kills the agent and the server, as the loss of their host would.
     void killHost() {
         killAgent();

@@ -54,10 +54,12 @@ public record DetachRequests(Situation situation) {
                         .map(node -> "the agent of " + situation.name(node)
                                 + " does not support detaching; upgrade it first"))
                 .map(Feasibility::refused)
-                .orElse(Feasibility.possible(
-                        "stop automatic failover and fencing",
-                        "let " + situation.primaryName() + " run and restart as a primary without a lease",
-                        "leave PostgreSQL running when an agent stops"));
+                .orElse(
+                        Feasibility.possible(
+                                "stop automatic failover and fencing",
+                                "let " + situation.primaryName() + " run and restart as a primary without a lease",
+                                "leave PostgreSQL running when an agent stops",
+                                "after a reboot, start the primary read-only until the agents of all other servers respond or you run `pg_ctl promote`"));
     }
 
     void detach(DecisionBuilder draft, Request request) {
