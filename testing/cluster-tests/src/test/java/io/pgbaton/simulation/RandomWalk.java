@@ -10,6 +10,7 @@ import io.pgbaton.simulation.faults.ClusterFeatures;
 import io.pgbaton.simulation.faults.Drill;
 import io.pgbaton.simulation.faults.Fault;
 import io.pgbaton.simulation.faults.Faults;
+import io.pgbaton.simulation.faults.ModeChanges;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.faults.PrimaryLoss;
@@ -102,6 +103,7 @@ public final class RandomWalk {
             }
             if (drill.isEmpty()) {
                 combineFeatures(cluster, faults, shape);
+                changeModes(cluster, faults);
             }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());
@@ -210,6 +212,19 @@ public final class RandomWalk {
         if (cluster.isHealthy()) {
             new PrimaryLoss(cluster, features).run();
             recover(cluster);
+        }
+    }
+
+    /// An agent of an earlier release cannot detach.
+    private void changeModes(SimulatedCluster cluster, Faults faults) {
+        if (seed % 4 == 1
+                && cluster.isHealthy()
+                && cluster.hosts().stream().noneMatch(host -> host.disk().earlierRelease)) {
+            new ModeChanges(cluster, faults).runOne();
+            recover(cluster);
+        }
+        if (cluster.isHealthy()) {
+            new SlotReaders(cluster).check();
         }
     }
 

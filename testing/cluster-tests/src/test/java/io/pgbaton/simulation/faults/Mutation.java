@@ -214,6 +214,12 @@ public enum Mutation {
     OFFER_NOT_AWAITED,
     /// E3: the response of a failed candidate does not count.
     FAILED_CANDIDATE_IGNORED,
+    /// C3: a detached primary starts writable although another server has not confirmed its role.
+    SILENCE_PERMITS_START,
+    /// R3: slots are released only if the server is running at the moment of the detach.
+    SLOTS_RELEASED_ONCE,
+    /// R2: a rewind or clone waits for a frozen source, even after another node has replaced it.
+    COPY_OUTLASTS_SOURCE,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

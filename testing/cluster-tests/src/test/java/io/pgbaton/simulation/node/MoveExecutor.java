@@ -36,6 +36,8 @@ final class MoveExecutor {
     private final SimulatedLineage lineage;
     private final SimulatedWork work;
     private final SimulatedRetention retention;
+    private final SimulatedSlots slots;
+    private final SimulatedDetachment detachment;
     private boolean busy = true;
     private boolean wakeRequested;
     private boolean resumed;
@@ -51,6 +53,8 @@ final class MoveExecutor {
         this.server = env.host().server();
         this.work = new SimulatedWork(env, program);
         this.retention = new SimulatedRetention(env);
+        this.slots = new SimulatedSlots(env, agent);
+        this.detachment = new SimulatedDetachment(env, agent);
         this.freezeHandler = new FreezeHandler(env, agent, this, program);
         this.lineage = new SimulatedLineage(env, agent);
         this.promoter = new SimulatedPromoter(env, agent, this, program);
@@ -134,9 +138,12 @@ final class MoveExecutor {
             server.files().signal = !env.world().mutations().has(Mutation.NO_SIGNAL_AT_REST) || server.inRecovery();
         }
         retention.maintain(agent.log().view());
-        MoveSituation situation = situation();
+        Assignment assignment = assignment();
+        slots.maintain(assignment);
+        MoveSituation situation = situation(assignment);
         Move move = env.world().mutations().nextMove(situation);
         if (move instanceof Move.Stay || move instanceof Move.Refuse) {
+            detachment.maintain(assignment);
             freezeHandler.keepSession();
             lineage.update();
             if (agent.log().isSelfPrimary()) {
@@ -176,12 +183,12 @@ final class MoveExecutor {
         return env.world().mutations().has(Mutation.ANY_CONNECTION) ? freezeHandler.session() : kept;
     }
 
-    private MoveSituation situation() {
+    private MoveSituation situation(Assignment assignment) {
         ObservedServer seen = agent.observed();
         long since =
                 fencedAt == Long.MIN_VALUE ? Long.MAX_VALUE : (program.clock().nanos() - fencedAt) / MILLION;
         return new MoveSituation(
-                assignment().mode(),
+                assignment.mode(),
                 agent.log(),
                 agent.standing(),
                 new MoveSituation.Lease(
@@ -223,6 +230,10 @@ final class MoveExecutor {
             case Move.Start start -> rejoiner.start(start.source(), this::done, this::failed);
             case Move.Detach _ -> {
                 env.host().disk().detached = true;
+                env.host().disk().unconfirmed = false;
+                env.host().disk().startedInBoot =
+                        server.hasProcesses() ? env.host().disk().bootCount : 0;
+                slots.reconcile(assignment());
                 agent.lease().ended();
                 server.files().signal =
                         server.files().signal && !agent.observed().runsAs(Role.PRIMARY);

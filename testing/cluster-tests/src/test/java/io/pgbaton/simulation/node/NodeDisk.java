@@ -14,6 +14,7 @@ import io.pgbaton.simulation.postgres.DataFiles;
 import io.pgbaton.simulation.postgres.SimulatedReplay;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// An agent's state directory and configuration, which survive any crash. Each field changes atomically, as with a
@@ -73,6 +74,14 @@ public final class NodeDisk {
 
     /// The file `detached`.
     public boolean detached;
+
+    /// The content of that file: the boot in which the server last ran, and whether it waits for its peers.
+    int startedInBoot;
+
+    boolean unconfirmed;
+
+    /// The slots that the agent owns.
+    Set<String> ownedSlots = Set.of();
 
     /// The files of an absence. The copy in the data directory survives the loss of the state directory.
     public Optional<Absence> absence = Optional.empty();

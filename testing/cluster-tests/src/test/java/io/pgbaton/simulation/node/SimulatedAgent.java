@@ -234,6 +234,10 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         return terms().effective(currentRun().log);
     }
 
+    public boolean isRebuilding() {
+        return program.isAlive() && currentRun().executor.isRebuilding();
+    }
+
     public SimulatedTerms terms() {
         return Objects.requireNonNull(terms);
     }

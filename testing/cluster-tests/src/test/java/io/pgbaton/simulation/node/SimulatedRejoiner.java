@@ -1,7 +1,7 @@
 package io.pgbaton.simulation.node;
 
-import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.CopyRules;
+import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.Repair;
 import io.pgbaton.agent.decide.RepairAttempts;
 import io.pgbaton.agent.decide.RepairPolicy;
@@ -325,7 +325,6 @@ final class SimulatedRejoiner {
 
     /// Runs `pg_rewind` or a base backup. The data directory is incomplete in the meantime.
     private void replaceFiles(Target target, Consumer<DataFiles> copy) {
-        SimulatedPostgres source = target.source();
         if (server.hasProcesses() || env.host().disk().full) {
             executor.failed();
             return;
@@ -333,19 +332,30 @@ final class SimulatedRejoiner {
         server.files().isRebuildIncomplete = true;
         lineage.forget();
         rebuilding = true;
-        program.after(env.world().chance().millis(100, 1500), () -> {
-            rebuilding = false;
-            if (!source.isUp() || !source.program().isRunning()) {
-                executor.failed();
-                return;
-            }
-            source.files().flush();
-            copy.accept(source.files());
-            startAs(
-                    new Move.From(target.upstream()),
-                    () -> attach(target.upstream(), target.interruptions()),
-                    executor::failed);
-        });
+        program.after(env.world().chance().millis(100, 1500), () -> finishCopy(target, copy));
+    }
+
+    /// A frozen source keeps its connections open, so the copy waits.
+    private void finishCopy(Target target, Consumer<DataFiles> copy) {
+        SimulatedPostgres source = target.source();
+        if (source.isUp()
+                && !source.program().isRunning()
+                && (CopyRules.continues(agent.log(), source.node(), _ -> false)
+                        || env.world().mutations().has(Mutation.COPY_OUTLASTS_SOURCE))) {
+            program.after(10 * POLL, () -> finishCopy(target, copy));
+            return;
+        }
+        rebuilding = false;
+        if (!source.isUp() || !source.program().isRunning()) {
+            executor.failed();
+            return;
+        }
+        source.files().flush();
+        copy.accept(source.files());
+        startAs(
+                new Move.From(target.upstream()),
+                () -> attach(target.upstream(), target.interruptions()),
+                executor::failed);
     }
 
     private void attach(NodeId upstream, long interruptions) {

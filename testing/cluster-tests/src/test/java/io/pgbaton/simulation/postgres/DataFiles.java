@@ -8,6 +8,8 @@ import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Role;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A data directory, which survives a crash. `signal` is `standby.signal`, `upstream` is the node in
@@ -48,6 +50,9 @@ public final class DataFiles {
     public @Nullable Wal target;
     /// The database system identifier.
     public SystemId system = SYSTEM;
+
+    /// The replication slots other than the temporary one.
+    public final Set<String> slots = new TreeSet<>();
 
     public DataFiles(Wal wal) {
         this.wal = wal;
@@ -135,6 +140,7 @@ public final class DataFiles {
     /// Replaces these files with another server's, as a base backup does.
     public void replaceWith(DataFiles other) {
         store(other.wal);
+        slots.clear();
         restartpoint = wal.end();
         consistentAt = wal.end();
         timeline = other.timeline;
