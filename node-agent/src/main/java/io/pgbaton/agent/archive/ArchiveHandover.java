@@ -3,7 +3,7 @@ package io.pgbaton.agent.archive;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.SessionSupplier;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.ArchiveQueue;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -164,7 +164,7 @@ public final class ArchiveHandover {
     }
 
     private static String archiveMode(Connection connection) throws SQLException {
-        return SettingQuery.current(connection, "archive_mode");
+        return Sql.setting(connection, "archive_mode");
     }
 
     private void reportGap(String problem) {

@@ -1,9 +1,8 @@
 package io.pgbaton.agent.archive;
 
+import io.pgbaton.agent.postgres.Sql;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.regex.Pattern;
 
 /// The content of `pg_stat_archiver`. A file name is empty if there is none.
@@ -14,15 +13,14 @@ record ArchiverStatus(String lastArchived, String lastFailed, long failures, boo
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
 
     static ArchiverStatus query(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("""
+        return Sql.row(
+                connection,
+                """
                         SELECT coalesce(last_archived_wal, ''), coalesce(last_failed_wal, ''), failed_count,
                                coalesce(last_archived_time > coalesce(last_failed_time, '-infinity'), false)
                         FROM pg_catalog.pg_stat_archiver
-                        """)) {
-            row.next();
-            return new ArchiverStatus(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4));
-        }
+                        """,
+                row -> new ArchiverStatus(row.getString(1), row.getString(2), row.getLong(3), row.getBoolean(4)));
     }
 
     /// Whether the archive accepted an earlier segment just before the failure. The former primary archived in

@@ -8,7 +8,7 @@ import io.pgbaton.agent.decide.StandbyClusterRules;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.agent.settings.ReplicationSettings;
@@ -143,7 +143,7 @@ public final class StandbyCluster {
                     .computeIfAbsent(address, _ -> new RemoteSession(server.config()))
                     .query(
                             server.config().node().at(address),
-                            connection -> SettingQuery.column(
+                            connection -> Sql.column(
                                     connection,
                                     SOURCE,
                                     Boolean.toString(source.primary().isEmpty())))

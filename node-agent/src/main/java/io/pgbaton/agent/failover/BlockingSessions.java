@@ -3,14 +3,10 @@ package io.pgbaton.agent.failover;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.agent.postgres.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,9 +67,13 @@ public final class BlockingSessions {
             return;
         }
         lastCheckNanos = now;
-        try (Statement statement = connection.createStatement()) {
-            for (long pid : blockingPids(firstCheck(statement))) {
-                terminate(pid, statement);
+        try {
+            if (firstCheckTime == null) {
+                firstCheckTime = Sql.column(connection, "SELECT pg_catalog.clock_timestamp()::text")
+                        .getFirst();
+            }
+            for (long pid : Sql.rows(connection, BLOCKING_PIDS, row -> row.getLong(1), firstCheckTime)) {
+                terminate(pid);
                 if (terminated.add(pid)) {
                     LOG.warn("Terminated the session with pid {} because it blocked the promotion: {}", pid, blocked);
                 }
@@ -83,34 +83,11 @@ public final class BlockingSessions {
         }
     }
 
-    private String firstCheck(Statement statement) throws SQLException {
-        if (firstCheckTime == null) {
-            try (ResultSet row = statement.executeQuery("SELECT pg_catalog.clock_timestamp()")) {
-                row.next();
-                firstCheckTime = row.getString(1);
-            }
-        }
-        return firstCheckTime;
-    }
-
-    private List<Long> blockingPids(String firstCheck) throws SQLException {
-        List<Long> pids = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(BLOCKING_PIDS)) {
-            statement.setString(1, firstCheck);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    pids.add(row.getLong(1));
-                }
-            }
-        }
-        return pids;
-    }
-
     /// Falls back to sending the signal directly if the role may not call `pg_terminate_backend`. Without
     /// `pg_signal_backend` it cannot terminate other roles' sessions, and even with it not those of a superuser.
-    private void terminate(long pid, Statement statement) {
+    private void terminate(long pid) {
         try {
-            statement.execute("SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
+            Sql.execute(connection, "SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
         } catch (SQLException e) {
             if (processes.contains(pid)) {
                 ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);

@@ -2,6 +2,7 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.archive.ArchiveHandover;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.slots.SynchronizedStandbySlots;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -12,7 +13,6 @@ import io.pgbaton.contracts.report.ArchiveBacklog;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,9 +87,8 @@ public final class PrimaryPreparation {
     /// would find nothing to do.
     void checkpointInBackground() {
         Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
-            try (Connection connection = server.postgres().connect(Duration.ofMinutes(10));
-                    Statement statement = connection.createStatement()) {
-                statement.execute("CHECKPOINT");
+            try (Connection connection = server.postgres().connect(Duration.ofMinutes(10))) {
+                Sql.execute(connection, "CHECKPOINT");
             } catch (SQLException e) {
                 LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
             }

@@ -3,6 +3,7 @@ package io.pgbaton.agent.failover;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.PlannedStatement;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
@@ -69,18 +70,13 @@ final class WalReceivers {
     /// Sends a signal, because `pg_terminate_backend` does not handle WAL receivers, and a receiver keeps running
     /// while replay is paused. The parent check guards against pid reuse.
     private void terminate(String backendType) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(PIDS)) {
-            statement.setString(1, backendType);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    Optional<ProcessHandle> postmaster =
-                            ProcessHandle.of(row.getLong(2)).flatMap(ProcessHandle::parent);
-                    ProcessHandle.of(row.getLong(1))
-                            .filter(process ->
-                                    postmaster.isPresent() && process.parent().equals(postmaster))
-                            .ifPresent(ProcessHandle::destroy);
-                }
-            }
-        }
+        Sql.pairs(connection, PIDS, backendType).forEach((pid, own) -> {
+            Optional<ProcessHandle> postmaster =
+                    ProcessHandle.of(Long.parseLong(own)).flatMap(ProcessHandle::parent);
+            ProcessHandle.of(Long.parseLong(pid))
+                    .filter(process ->
+                            postmaster.isPresent() && process.parent().equals(postmaster))
+                    .ifPresent(ProcessHandle::destroy);
+        });
     }
 }

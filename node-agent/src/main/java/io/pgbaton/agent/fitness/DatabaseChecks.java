@@ -4,7 +4,7 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
 import java.sql.Connection;
@@ -60,7 +60,7 @@ final class DatabaseChecks {
         long start = System.nanoTime();
         String own = server.config().node().conninfo().database();
         List<String> names = session.query(
-                connection -> SettingQuery.column(
+                connection -> Sql.column(
                         connection,
                         "SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate AND has_database_privilege(oid, 'CONNECT')"));
         visits.keySet().retainAll(Set.copyOf(names));
@@ -128,14 +128,11 @@ final class DatabaseChecks {
 
     private static Visit read(Connection connection) throws SQLException {
         return new Visit(
-                System.nanoTime(),
-                false,
-                SettingQuery.column(connection, LIBRARIES),
-                mismatches(connection, COLLATIONS));
+                System.nanoTime(), false, Sql.column(connection, LIBRARIES), mismatches(connection, COLLATIONS));
     }
 
     private static List<Defect> mismatches(Connection connection, String sql) throws SQLException {
-        return SettingQuery.column(connection, sql).stream()
+        return Sql.column(connection, sql).stream()
                 .map(collation -> Defect.of(
                         "collation",
                         Impact.CLIENTS,

@@ -6,18 +6,17 @@ import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.report.Defect;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Finds the WAL senders of a primary that could confirm commits in the name of a member (rule E2).
@@ -64,7 +63,7 @@ final class SenderChecks {
         List<NodeId> found = new ArrayList<>();
         List<Sender> unexplained = new ArrayList<>();
         if (view.isPrimary(server.config().node().id())) {
-            List<String> shared = session.query(connection -> SettingQuery.column(connection, SHARED_NAMES));
+            List<String> shared = session.query(connection -> Sql.column(connection, SHARED_NAMES));
             for (ClusterView.Member member : view.servers()) {
                 if (isImpersonated(view, member, unexplained)
                         || shared.stream()
@@ -115,7 +114,7 @@ final class SenderChecks {
             return true;
         }
         try (Connection connection = Sessions.of(server.config()).open(address.get(), TIMEOUT)) {
-            return !SettingQuery.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver")
+            return !Sql.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver")
                     .isEmpty();
         } catch (SQLException e) {
             return SessionFailure.of(e) == SessionFailure.ANSWERED && !impersonated.contains(member.node());
@@ -123,17 +122,15 @@ final class SenderChecks {
     }
 
     private List<Sender> sendersNamedAfter(ClusterView.Member member) throws SQLException {
-        return session.query(connection -> {
-            List<Sender> senders = new ArrayList<>();
-            try (Statement statement = connection.createStatement();
-                    ResultSet rows = statement.executeQuery(SENDERS)) {
-                while (rows.next()) {
-                    if (NodeName.same(rows.getString(2), member.profile().name())) {
-                        senders.add(new Sender(rows.getInt(1), rows.getString(3)));
-                    }
-                }
-            }
-            return senders;
-        });
+        return session
+                .query(connection -> Sql.rows(
+                        connection,
+                        SENDERS,
+                        row -> Map.entry(row.getString(2), new Sender(row.getInt(1), row.getString(3)))))
+                .stream()
+                .filter(sender ->
+                        NodeName.same(sender.getKey(), member.profile().name()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 }

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.health;
 
+import io.pgbaton.agent.postgres.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.ResultSet;
+import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /// The checkpointer's process ID and wait event. The event is empty if there is none.
@@ -18,21 +18,21 @@ record CheckpointerState(long pid, String waitEvent) {
     /// Whether the checkpointer is at a point where it processes a reload: between two checkpoints, or pausing
     /// during a spread checkpoint. PostgreSQL 13 reports no wait event for that pause. It is recognized as a sleep
     /// without a wait event that lasts for a whole query.
-    static boolean isIdle(Statement statement) throws SQLException {
-        CheckpointerState first = query(statement);
+    static boolean isIdle(Connection connection) throws SQLException {
+        CheckpointerState first = query(connection);
         if (!first.waitEvent.isEmpty()) {
             return first.waitEvent.equals("CheckpointerMain") || first.waitEvent.equals("CheckpointWriteDelay");
         }
         List<String> before = first.scheduling();
         return before.contains("State:\tS (sleeping)")
-                && query(statement).equals(first)
+                && query(connection).equals(first)
                 && first.scheduling().equals(before);
     }
 
-    private static CheckpointerState query(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery(SQL)) {
-            return row.next() ? new CheckpointerState(row.getLong(1), row.getString(2)) : new CheckpointerState(0, "");
-        }
+    private static CheckpointerState query(Connection connection) throws SQLException {
+        return Sql.rows(connection, SQL, row -> new CheckpointerState(row.getLong(1), row.getString(2))).stream()
+                .findFirst()
+                .orElse(new CheckpointerState(0, ""));
     }
 
     /// Returns the process state and the context switch counters, which change whenever the process has run.

@@ -1,11 +1,10 @@
 package io.pgbaton.agent.health;
 
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
 /// What commits on a primary are waiting for.
@@ -28,9 +27,7 @@ record CommitActivity(Lsn flushed, boolean waitingForWal, Readiness.@Nullable Un
             """;
 
     static CommitActivity query(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SQL)) {
-            row.next();
+        return Sql.row(connection, SQL, row -> {
             String setting = row.getString(1);
             int required = SynchronousCommitState.required(setting);
             return new CommitActivity(
@@ -39,6 +36,6 @@ record CommitActivity(Lsn flushed, boolean waitingForWal, Readiness.@Nullable Un
                     row.getInt(2) >= required
                             ? null
                             : new Readiness.Unconfirmed(setting, required, row.getInt(2), row.getInt(3)));
-        }
+        });
     }
 }

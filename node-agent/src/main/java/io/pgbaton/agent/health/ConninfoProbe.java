@@ -3,11 +3,10 @@ package io.pgbaton.agent.health;
 import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -77,11 +76,8 @@ public final class ConninfoProbe {
             clearFailure();
             return;
         }
-        try (Connection connection = postgres.connectAsClient(TIMEOUT);
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(READ_ONLY)) {
-            row.next();
-            readOnly = row.getBoolean(1);
+        try (Connection connection = postgres.connectAsClient(TIMEOUT)) {
+            readOnly = Sql.row(connection, READ_ONLY, row -> row.getBoolean(1));
             healthyGeneration = readOnly ? null : generation;
             clearFailure();
         } catch (SQLException e) {

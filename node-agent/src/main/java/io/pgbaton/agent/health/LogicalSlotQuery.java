@@ -1,12 +1,10 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.decide.LogicalSlot;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Lists a server's logical replication slots. Columns that only newer versions have are read through JSON.
@@ -25,24 +23,19 @@ public final class LogicalSlotQuery {
 
     /// `patterns` are the slots that the agent copies.
     public static List<LogicalSlot> run(Connection connection, List<String> patterns) throws SQLException {
-        List<LogicalSlot> slots = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SQL)) {
-            while (row.next()) {
-                String name = row.getString(1);
-                String confirmed = row.getString(4);
-                slots.add(new LogicalSlot(
-                        name,
-                        String.valueOf(row.getString(2)),
-                        String.valueOf(row.getString(3)),
-                        confirmed == null ? null : Lsn.parse(confirmed),
-                        row.getBoolean(5),
-                        row.getBoolean(6),
-                        row.getBoolean(7) || LogicalSlot.isChosen(name, patterns),
-                        row.getBoolean(8),
-                        row.getBoolean(9)));
-            }
-        }
-        return slots;
+        return Sql.rows(connection, SQL, row -> {
+            String name = row.getString(1);
+            String confirmed = row.getString(4);
+            return new LogicalSlot(
+                    name,
+                    String.valueOf(row.getString(2)),
+                    String.valueOf(row.getString(3)),
+                    confirmed == null ? null : Lsn.parse(confirmed),
+                    row.getBoolean(5),
+                    row.getBoolean(6),
+                    row.getBoolean(7) || LogicalSlot.isChosen(name, patterns),
+                    row.getBoolean(8),
+                    row.getBoolean(9));
+        });
     }
 }

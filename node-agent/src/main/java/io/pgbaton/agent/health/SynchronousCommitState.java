@@ -1,13 +1,11 @@
 package io.pgbaton.agent.health;
 
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.report.Readiness;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -79,35 +77,25 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
     }
 
     public static String setting(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SETTING)) {
-            row.next();
-            return row.getString(1);
-        }
+        return Sql.row(connection, SETTING, row -> row.getString(1));
     }
 
     /// Unlike [#query], this works during recovery.
     public static boolean isCheckpointerReady(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            return CheckpointerState.isIdle(statement);
-        }
+        return CheckpointerState.isIdle(connection);
     }
 
     public static SynchronousCommitState query(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            List<Sender> senders = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery(SENDERS)) {
-                while (rows.next()) {
-                    senders.add(new Sender(rows.getString(1), rows.getString(2), Lsn.parse(rows.getString(3))));
-                }
-            }
-            boolean checkpointerReady = CheckpointerState.isIdle(statement);
-            try (ResultSet row = statement.executeQuery(SQL)) {
-                row.next();
-                return new SynchronousCommitState(
-                        row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders);
-            }
-        }
+        List<Sender> senders = Sql.rows(
+                connection,
+                SENDERS,
+                row -> new Sender(row.getString(1), row.getString(2), Lsn.parse(row.getString(3))));
+        boolean checkpointerReady = CheckpointerState.isIdle(connection);
+        return Sql.row(
+                connection,
+                SQL,
+                row -> new SynchronousCommitState(
+                        row.getString(1), checkpointerReady, Lsn.parse(row.getString(2)), senders));
     }
 
     /// Returns why commits do not wait for `required` of `names` yet, or empty if they do.

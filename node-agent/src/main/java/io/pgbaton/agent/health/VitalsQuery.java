@@ -2,6 +2,7 @@ package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.sql.Array;
 import java.sql.Connection;
@@ -67,7 +68,10 @@ final class VitalsQuery {
                     2, connection.createArrayOf("text", host.raisable().toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
-                List<ServerVitals.Slot> all = slots(connection);
+                List<ServerVitals.Slot> all = Sql.rows(
+                        connection,
+                        SLOTS,
+                        slot -> new ServerVitals.Slot(slot.getString(1), slot.getLong(3), slot.getBoolean(2)));
                 List<ServerVitals.Slot> notable = notable(all);
                 return new ServerVitals(
                         host.volumes(),
@@ -97,17 +101,6 @@ final class VitalsQuery {
             }
         }
         return notable;
-    }
-
-    private static List<ServerVitals.Slot> slots(Connection connection) throws SQLException {
-        List<ServerVitals.Slot> slots = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(SLOTS);
-                ResultSet row = statement.executeQuery()) {
-            while (row.next()) {
-                slots.add(new ServerVitals.Slot(row.getString(1), row.getLong(3), row.getBoolean(2)));
-            }
-        }
-        return slots;
     }
 
     /// On a standby, a slot with PostgreSQL's failover flag is a copy only if PostgreSQL has synchronized it.

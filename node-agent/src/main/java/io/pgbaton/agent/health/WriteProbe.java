@@ -4,6 +4,7 @@ import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
@@ -11,7 +12,6 @@ import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -118,9 +118,7 @@ public final class WriteProbe {
                 StatusProbe.setStatementTimeout(INTERVAL_MILLIS, open);
             }
             if (needsCommit(open)) {
-                try (Statement statement = open.createStatement()) {
-                    statement.execute(WRITE);
-                }
+                Sql.execute(open, WRITE);
             }
             writtenAt = System.nanoTime();
             stalled = false;

@@ -7,14 +7,13 @@ import io.pgbaton.agent.migration.assess.PatroniPolicy;
 import io.pgbaton.agent.migration.assess.PatroniRules;
 import io.pgbaton.agent.patroni.PatroniConfig;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,9 +77,7 @@ final class PatroniServers {
     }
 
     private Survey.Found inspect(String name, Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(STATUS)) {
-            row.next();
+        return Sql.row(connection, STATUS, row -> {
             if (row.getBoolean(1) && !row.getBoolean(3)) {
                 findings.add(PatroniRules.must(
                         name, "not streaming", "the agent might rewind or clone it", "repair it with Patroni first"));
@@ -92,7 +89,7 @@ final class PatroniServers {
                     row.getBoolean(1) ? Survey.Kind.STANDBY : Survey.Kind.PRIMARY,
                     row.getString(2),
                     new Survey.Daemon(null, false));
-        }
+        });
     }
 
     /// Surveys the cluster from agent.conf, because Patroni's environment is gone once it has stopped.

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.migration.assess.RequiredPrivilege;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -66,10 +67,6 @@ final class PrivilegeQuery {
         String all = RequiredPrivilege.AlteredParameters.PARAMETERS.stream()
                 .map(name -> "pg_catalog.has_parameter_privilege('" + name + "', 'ALTER SYSTEM')")
                 .collect(Collectors.joining(" AND "));
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT " + all)) {
-            row.next();
-            return row.getBoolean(1);
-        }
+        return Sql.row(connection, "SELECT " + all, row -> row.getBoolean(1));
     }
 }

@@ -2,13 +2,12 @@ package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,45 +48,28 @@ public final class RepmgrQuery {
     record Registration(boolean active, @Nullable NodeId upstream, String location, int priority) {}
 
     public static boolean isInstalled(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_catalog.to_regclass('repmgr.nodes') IS NOT NULL")) {
-            row.next();
-            return row.getBoolean(1);
-        }
+        return Sql.row(
+                connection, "SELECT pg_catalog.to_regclass('repmgr.nodes') IS NOT NULL", row -> row.getBoolean(1));
     }
 
     static List<Row> nodes(Connection connection) throws SQLException {
-        List<Row> nodes = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(NODES)) {
-            while (row.next()) {
-                int upstream = row.getInt(5);
-                Registration registration = new Registration(
-                        row.getBoolean(4),
-                        upstream == 0 ? null : new NodeId(upstream),
-                        row.getString(6),
-                        row.getInt(7));
-                nodes.add(new Row(
-                        new NodeId(row.getInt(1)),
-                        row.getString(2),
-                        kind(row.getString(3)),
-                        registration,
-                        parsed(row)));
-            }
-        }
-        return nodes;
+        return Sql.rows(connection, NODES, row -> {
+            int upstream = row.getInt(5);
+            Registration registration = new Registration(
+                    row.getBoolean(4), upstream == 0 ? null : new NodeId(upstream), row.getString(6), row.getInt(7));
+            return new Row(
+                    new NodeId(row.getInt(1)), row.getString(2), kind(row.getString(3)), registration, parsed(row));
+        });
     }
 
     static Survey.Found status(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(STATUS)) {
-            row.next();
+        return Sql.row(connection, STATUS, row -> {
             Integer pid = row.getBoolean(3) ? Integer.valueOf(row.getInt(4)) : null;
             return new Survey.Found(
                     row.getBoolean(1) ? Survey.Kind.STANDBY : Survey.Kind.PRIMARY,
                     row.getString(2),
                     new Survey.Daemon(pid, row.getBoolean(5)));
-        }
+        });
     }
 
     /// Returns the state of the server's repmgrd.

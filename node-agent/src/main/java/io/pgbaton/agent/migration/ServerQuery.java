@@ -3,13 +3,11 @@ package io.pgbaton.agent.migration;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.UnloggedRelations;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -39,26 +37,19 @@ final class ServerQuery {
     private ServerQuery() {}
 
     static AdoptionFacts.Server run(Connection connection, AdoptionFacts.StartCommand launch) throws SQLException {
-        Map<String, String> settings = new HashMap<>();
-        try (Statement statement = connection.createStatement()) {
-            try (ResultSet row = statement.executeQuery(SETTINGS)) {
-                while (row.next()) {
-                    settings.put(row.getString(1), row.getString(2));
-                }
-            }
-            AdoptionFacts.Unreplicated unreplicated = new AdoptionFacts.Unreplicated(
-                    unloggedRelations(settings), LogicalSlotQuery.run(connection, List.of()));
-            try (ResultSet row = statement.executeQuery(STREAMS)) {
-                row.next();
-                return new AdoptionFacts.Server(
+        Map<String, String> settings = Sql.pairs(connection, SETTINGS);
+        AdoptionFacts.Unreplicated unreplicated = new AdoptionFacts.Unreplicated(
+                unloggedRelations(settings), LogicalSlotQuery.run(connection, List.of()));
+        return Sql.row(
+                connection,
+                STREAMS,
+                row -> new AdoptionFacts.Server(
                         row.getInt(1),
                         row.getBoolean(2),
                         settings,
                         new AdoptionFacts.Streaming(row.getBoolean(3), row.getLong(4)),
                         launch,
-                        unreplicated);
-            }
-        }
+                        unreplicated));
     }
 
     /// Counts files, because the catalog shows only the current database. A role that cannot see `data_directory`

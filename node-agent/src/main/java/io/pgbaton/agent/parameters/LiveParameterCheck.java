@@ -1,12 +1,12 @@
 package io.pgbaton.agent.parameters;
 
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Checks the values that only a running server can judge: those that its replication slots depend on, and
@@ -40,16 +40,15 @@ final class LiveParameterCheck {
     static Optional<String> rejection(ServerContext server, List<ClusterParameters.Difference> changes)
             throws SQLException {
         try (Connection connection =
-                        server.postgres().connect(server.config().timing().hang());
-                PreparedStatement query = connection.prepareStatement(PROBLEM)) {
+                server.postgres().connect(server.config().timing().hang())) {
             for (ClusterParameters.Difference change :
                     changes.stream().filter(each -> each.to() != null).toList()) {
-                query.setString(1, change.name());
-                query.setString(2, change.to());
-                try (ResultSet row = query.executeQuery()) {
-                    if (row.next() && row.getString(1) != null) {
-                        return Optional.of(row.getString(1));
-                    }
+                Optional<String> problem =
+                        Sql.column(connection, PROBLEM, change.name(), String.valueOf(change.to())).stream()
+                                .filter(Objects::nonNull)
+                                .findFirst();
+                if (problem.isPresent()) {
+                    return problem;
                 }
             }
             return Optional.empty();

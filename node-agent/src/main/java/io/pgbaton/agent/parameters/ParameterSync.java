@@ -4,7 +4,7 @@ import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.DecisionLogState;
@@ -141,7 +141,7 @@ public final class ParameterSync {
             if (change.to() == null && pending.contains(change.name())) {
                 try (Connection connection =
                         server.postgres().connect(server.config().timing().hang())) {
-                    String active = SettingQuery.current(connection, change.name());
+                    String active = Sql.setting(connection, change.name());
                     if (!active.equals(change.from())) {
                         server.directory().autoConf().set(Map.of(change.name(), active));
                         server.reloadAndWait();

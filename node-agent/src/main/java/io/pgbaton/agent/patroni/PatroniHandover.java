@@ -9,7 +9,7 @@ import io.pgbaton.agent.postgres.AutoConf;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.policy.PolicySetting;
 import java.io.IOException;
@@ -108,7 +108,7 @@ public final class PatroniHandover {
             synchronous = upstream.query(
                             node.at(new Conninfo(
                                     Map.of("host", sender.host(), "port", Integer.toString(sender.port())))),
-                            connection -> SettingQuery.column(connection, SYNCHRONOUS))
+                            connection -> Sql.column(connection, SYNCHRONOUS))
                     .contains(node.name());
         } catch (SQLException e) {
             LOG.debug("Failed to query the synchronous standbys: {}", ServerContext.oneLine(e));

@@ -3,7 +3,6 @@ package io.pgbaton.agent.postgres;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 
@@ -43,8 +42,8 @@ record AlterSystem(Connection connection, AutoConf file) {
     }
 
     private boolean execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+        try {
+            Sql.execute(connection, sql);
             return true;
         } catch (SQLException e) {
             if (REFUSED.contains(String.valueOf(e.getSQLState()))) {

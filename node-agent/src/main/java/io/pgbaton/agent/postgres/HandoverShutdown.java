@@ -1,9 +1,7 @@
 package io.pgbaton.agent.postgres;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,18 +40,12 @@ final class HandoverShutdown {
     /// Looks up the WAL senders. If that fails, the shutdown runs to its end.
     static HandoverShutdown prepare(Postgres postgres, DataDirectory directory, Set<String> standbys) {
         HandoverShutdown shutdown = new HandoverShutdown(directory);
-        try (Connection connection = postgres.connect(Duration.ofSeconds(1));
-                Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SELECT pid, application_name FROM pg_catalog.pg_stat_replication")) {
-            while (row.next()) {
-                List<ProcessHandle> senders = standbys.contains(String.valueOf(row.getString(2)))
-                        ? shutdown.standbySenders
-                        : shutdown.otherSenders;
-                ProcessHandle.of(row.getLong(1)).ifPresent(senders::add);
-            }
-            shutdown.archives =
-                    !SettingQuery.current(connection, "archive_mode").equals("off");
+        try (Connection connection = postgres.connect(Duration.ofSeconds(1))) {
+            Sql.pairs(connection, "SELECT pid, application_name FROM pg_catalog.pg_stat_replication")
+                    .forEach((pid, name) -> ProcessHandle.of(Long.parseLong(pid))
+                            .ifPresent(
+                                    (standbys.contains(name) ? shutdown.standbySenders : shutdown.otherSenders)::add));
+            shutdown.archives = !Sql.setting(connection, "archive_mode").equals("off");
             shutdown.sendersKnown = true;
         } catch (SQLException e) {
             LOG.info("Failed to list the WAL senders; waiting for a complete shutdown: {}", e.getMessage());

@@ -5,12 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +23,7 @@ public final class InheritedSettings {
     private static final String RESTORE = SettingOverrideRules.RESTORE;
     private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
     private static final String SETTINGS_QUERY =
-            "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (?)";
+            "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (pg_catalog.string_to_array(?, ','))";
 
     private final AgentConfig config;
     private final DataDirectory directory;
@@ -93,17 +90,8 @@ public final class InheritedSettings {
     /// the active value, because it applies at the next start.
     public List<SettingOverride> whileRunning(Connection connection) throws SQLException {
         SettingOverrideRules.Context context = context();
-        Map<String, String> current = new HashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(SETTINGS_QUERY)) {
-            statement.setArray(
-                    1,
-                    connection.createArrayOf("text", new ArrayList<>(SettingOverrideRules.names(context)).toArray()));
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    current.put(row.getString(1), String.valueOf(row.getString(2)));
-                }
-            }
-        }
+        Map<String, String> current =
+                Sql.pairs(connection, SETTINGS_QUERY, String.join(",", SettingOverrideRules.names(context)));
         return overrides(context, name -> current.getOrDefault(name, ""));
     }
 

@@ -6,7 +6,6 @@ import io.pgbaton.agent.state.FileErrors;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -227,9 +226,7 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public void promote(Connection open) throws SQLException {
-        try (Statement statement = open.createStatement()) {
-            statement.execute("SELECT pg_catalog.pg_promote(wait => false)");
-        }
+        Sql.execute(open, "SELECT pg_catalog.pg_promote(wait => false)");
     }
 
     @Override
@@ -242,12 +239,8 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public void checkpoint(Duration deadline) throws SQLException {
-        try (Connection connection = connect(deadline.plusSeconds(2));
-                Statement statement = connection.createStatement()) {
-            // Let the server cancel the statement. An abandoned session would wait for the checkpoint
-            // indefinitely.
-            statement.execute("SET statement_timeout = " + deadline.toMillis());
-            statement.execute("CHECKPOINT");
+        try (Connection connection = connect(deadline.plusSeconds(2))) {
+            Sql.checkpoint(connection, deadline);
         }
     }
 

@@ -4,7 +4,7 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.CopyRules;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -58,8 +58,7 @@ final class CopySource {
     boolean runsAs(Role expected) {
         if (System.nanoTime() - due >= 0) {
             try (Connection connection = sessions.open(conninfo, TIMEOUT)) {
-                role = SettingQuery.column(connection, "SELECT pg_catalog.pg_is_in_recovery()::text")
-                                .contains("true")
+                role = Sql.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1))
                         ? Role.STANDBY
                         : Role.PRIMARY;
             } catch (SQLException _) {

@@ -14,14 +14,13 @@ import io.pgbaton.agent.postgres.LocalSessions;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -98,14 +97,14 @@ public final class LogicalSlotCopies {
             return;
         }
         Connection local = local(server.config().node().conninfo());
-        if (!SettingQuery.current(local, "hot_standby_feedback").equals("on")) {
+        if (!Sql.setting(local, "hot_standby_feedback").equals("on")) {
             warn("hot_standby_feedback is off, so the primary would invalidate the copies");
             return;
         }
         Connection primary = connection(source.get(), () -> sessions.open(source.get(), QUERY_TIMEOUT));
         // Copies are dropped if the primary lacks the slot, so the list must not come from a demoted server.
         List<LogicalSlot> wanted = LogicalSlotQuery.run(primary, patterns);
-        if (!SettingQuery.current(primary, "in_hot_standby").equals("off")) {
+        if (!Sql.setting(primary, "in_hot_standby").equals("off")) {
             return;
         }
         List<LogicalSlot> existing = LogicalSlotQuery.run(local, patterns);
@@ -223,12 +222,7 @@ public final class LogicalSlotCopies {
     }
 
     private static void call(Connection connection, String function, String... arguments) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("SELECT pg_catalog." + function)) {
-            for (int i = 0; i < arguments.length; i++) {
-                statement.setString(i + 1, arguments[i]);
-            }
-            statement.execute();
-        }
+        Sql.column(connection, "SELECT pg_catalog." + function, arguments);
     }
 
     private Connection local(Conninfo conninfo) throws SQLException {

@@ -12,7 +12,7 @@ import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Lsn;
@@ -114,7 +114,7 @@ public final class ReplicationSlots {
         Assignment assignment = server.assignment();
         if (settings.memberSlots() && server.statusUnder(assignment).isPresent()) {
             for (String slot : PatroniSlots.expected(assignment.view(), assignment.self(), settings.patroniMembers())) {
-                session.query(connection -> SettingQuery.column(connection, CREATE_WITHOUT_WAL, slot));
+                session.query(connection -> Sql.column(connection, CREATE_WITHOUT_WAL, slot));
             }
         }
     }
@@ -199,7 +199,7 @@ public final class ReplicationSlots {
     private void copy(PhysicalCopyPlan plan) throws SQLException {
         change(plan.drop(), plan.create(), Role.STANDBY);
         for (Map.Entry<String, Lsn> next : plan.advance().entrySet()) {
-            session.query(connection -> SettingQuery.column(
+            session.query(connection -> Sql.column(
                     connection, ADVANCE, next.getKey(), next.getValue().toString()));
         }
     }
@@ -207,7 +207,7 @@ public final class ReplicationSlots {
     private void change(List<String> drop, List<String> create, Role role) throws SQLException {
         String standby = Boolean.toString(role == Role.STANDBY);
         for (String name : drop) {
-            if (!session.query(connection -> SettingQuery.column(connection, DROP, name, standby))
+            if (!session.query(connection -> Sql.column(connection, DROP, name, standby))
                     .isEmpty()) {
                 LOG.info("Dropped replication slot {}", name);
             }

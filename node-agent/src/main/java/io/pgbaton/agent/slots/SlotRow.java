@@ -2,12 +2,10 @@ package io.pgbaton.agent.slots;
 
 import io.pgbaton.agent.decide.PhysicalCopyPlan;
 import io.pgbaton.agent.decide.RetentionRules;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,22 +36,17 @@ record SlotRow(
             """.formatted(RetentionRules.SLOT);
 
     static List<SlotRow> list(Connection connection) throws SQLException {
-        List<SlotRow> rows = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SQL)) {
-            while (row.next()) {
-                Lsn restart = row.getString(4) == null ? null : Lsn.parse(row.getString(4));
-                rows.add(new SlotRow(
-                        row.getString(1),
-                        row.getBoolean(2),
-                        row.getBoolean(3),
-                        restart,
-                        row.getBoolean(5),
-                        row.getLong(6),
-                        row.getBoolean(7)));
-            }
-        }
-        return rows;
+        return Sql.rows(connection, SQL, row -> {
+            Lsn restart = row.getString(4) == null ? null : Lsn.parse(row.getString(4));
+            return new SlotRow(
+                    row.getString(1),
+                    row.getBoolean(2),
+                    row.getBoolean(3),
+                    restart,
+                    row.getBoolean(5),
+                    row.getLong(6),
+                    row.getBoolean(7));
+        });
     }
 
     static Map<String, PhysicalCopyPlan.Slot> physicalOf(List<SlotRow> rows) {

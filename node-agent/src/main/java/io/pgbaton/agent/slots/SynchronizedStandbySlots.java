@@ -6,7 +6,7 @@ import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.SessionSupplier;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
@@ -56,10 +56,9 @@ public final class SynchronizedStandbySlots {
         if (!isSupported()) {
             return;
         }
-        List<String> current = SettingPlan.slotNames(SettingQuery.current(connection, SETTING));
-        boolean enabled =
-                SettingQuery.current(connection, "sync_replication_slots").equals("on")
-                        || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
+        List<String> current = SettingPlan.slotNames(Sql.setting(connection, SETTING));
+        boolean enabled = Sql.setting(connection, "sync_replication_slots").equals("on")
+                || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
         // Logical replication would wait forever for a slot that no standby uses.
         List<String> wanted = server.config().server().replication().slots()
                 ? SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled)

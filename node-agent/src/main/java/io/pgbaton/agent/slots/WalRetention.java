@@ -5,15 +5,13 @@ import io.pgbaton.agent.decide.RetentionRules;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.KeptSession;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -115,10 +113,14 @@ final class WalRetention {
         try {
             // Each other member may need a slot for streaming or for a base backup.
             String spare = Integer.toString(assignment.view().members().size() - 1);
-            held = session.isOpen()
-                    ? advance(session.get(), assignment)
-                    : !SettingQuery.column(session.get(), CREATE, RetentionRules.SLOT, spare)
-                            .isEmpty();
+            boolean exists = session.isOpen();
+            Connection connection = session.get();
+            // There is no row if the slot was invalidated or retention is disabled.
+            held = !(exists
+                            ? Sql.rows(
+                                    connection, SHOW, row -> advance(connection, assignment, row), RetentionRules.SLOT)
+                            : Sql.column(connection, CREATE, RetentionRules.SLOT, spare))
+                    .isEmpty();
         } catch (SQLException e) {
             if (server.observer().last().state() == ServerState.RUNNING) {
                 throw e;
@@ -131,46 +133,27 @@ final class WalRetention {
         }
     }
 
-    /// Returns false if the slot was invalidated or retention was disabled.
-    private boolean advance(Connection connection, Assignment assignment) throws SQLException {
-        try (PreparedStatement show = connection.prepareStatement(SHOW)) {
-            show.setString(1, RetentionRules.SLOT);
-            try (ResultSet row = show.executeQuery()) {
-                if (!row.next()) {
-                    return false;
-                }
-                Lsn from = Lsn.parse(row.getString(1));
-                Lsn end = Lsn.parse(row.getString(2));
-                long free = server.directory().walBytesFree();
-                // Unknown free space must not lift the limit.
-                long limit =
-                        RetentionRules.limit(end.bytesAheadOf(from), free == Long.MAX_VALUE ? 0 : free, row.getLong(3));
-                List<String> downstream = RetentionRules.isCandidate(assignment.view(), assignment.self())
-                        ? List.of()
-                        : RetentionRules.downstream(assignment.view(), assignment.self());
-                Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed(connection));
-                if (end.bytesAheadOf(next) >= limit && !limitReported) {
-                    limitReported = true;
-                    LOG.warn(
-                            "The WAL retained for absent or lagging standbys has reached a quarter of the free disk space or"
-                                    + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
-                }
-                if (!next.equals(from)) {
-                    SettingQuery.column(connection, ADVANCE, RetentionRules.SLOT, next.toString());
-                }
-                return true;
-            }
-        }
-    }
-
-    private static Map<String, Lsn> flushed(Connection connection) throws SQLException {
+    /// Advances the slot that `row` shows, and returns its new position.
+    private Lsn advance(Connection connection, Assignment assignment, ResultSet row) throws SQLException {
+        Lsn from = Lsn.parse(row.getString(1));
+        Lsn end = Lsn.parse(row.getString(2));
+        long free = server.directory().walBytesFree();
+        // Unknown free space must not lift the limit.
+        long limit = RetentionRules.limit(end.bytesAheadOf(from), free == Long.MAX_VALUE ? 0 : free, row.getLong(3));
+        List<String> downstream = RetentionRules.isCandidate(assignment.view(), assignment.self())
+                ? List.of()
+                : RetentionRules.downstream(assignment.view(), assignment.self());
         Map<String, Lsn> flushed = new HashMap<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(FLUSHED)) {
-            while (rows.next()) {
-                flushed.put(rows.getString(1), Lsn.parse(rows.getString(2)));
-            }
+        Sql.pairs(connection, FLUSHED).forEach((name, position) -> flushed.put(name, Lsn.parse(position)));
+        Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed);
+        if (end.bytesAheadOf(next) >= limit && !limitReported) {
+            limitReported = true;
+            LOG.warn("The WAL retained for absent or lagging standbys has reached a quarter of the free disk space or"
+                    + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
         }
-        return flushed;
+        if (!next.equals(from)) {
+            Sql.column(connection, ADVANCE, RetentionRules.SLOT, next.toString());
+        }
+        return next;
     }
 }

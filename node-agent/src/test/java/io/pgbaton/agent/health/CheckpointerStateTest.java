@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +32,9 @@ class CheckpointerStateTest {
                     CompletableFuture.runAsync(() -> server.execute("SELECT pg_start_backup('spread', false, false)"));
             await().atMost(TIMEOUT).until(() -> Files.readString(server.log()).contains("checkpoint starting"));
 
-            try (Connection connection = DriverManager.getConnection(server.jdbcUrl());
-                    Statement statement = connection.createStatement()) {
+            try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
                 await().atMost(TIMEOUT)
-                        .until(() -> CheckpointerState.isIdle(statement)
+                        .until(() -> CheckpointerState.isIdle(connection)
                                 && server.query("SELECT wait_event FROM pg_stat_activity"
                                                 + " WHERE backend_type = 'checkpointer'")
                                         .isEmpty());

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
@@ -13,9 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,11 +84,8 @@ public final class CommonSegments implements AutoCloseable {
 
     /// Copies the segments that only `source` has, with the privileges that `pg_rewind` needs.
     public void fetch(Connection source) throws SQLException, IOException {
-        try (Statement list = source.createStatement();
-                ResultSet names = list.executeQuery("SELECT pg_catalog.pg_ls_dir('pg_wal', true, false) ORDER BY 1");
-                PreparedStatement read = source.prepareStatement(WalComparison.READ)) {
-            while (names.next()) {
-                String name = names.getString(1);
+        try (PreparedStatement read = source.prepareStatement(WalComparison.READ)) {
+            for (String name : Sql.column(source, "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false) ORDER BY 1")) {
                 if (isCommon(name) && isMissing(name)) {
                     try (OutputStream out = Files.newOutputStream(temporary())) {
                         for (long at = 0; at < files.segmentSize(); at += CHUNK_BYTES) {

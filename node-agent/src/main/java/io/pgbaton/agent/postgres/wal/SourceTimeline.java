@@ -2,12 +2,11 @@ package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import io.pgbaton.contracts.id.Timeline;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 
 /// The timeline in a primary's control file, which `pg_rewind` relies on. After a promotion, it is the old timeline
@@ -32,32 +31,23 @@ public final class SourceTimeline {
     }
 
     public Timeline query(Conninfo source) throws SQLException {
-        try (Connection connection = sessions.open(source, TIMEOUT);
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(TIMELINE_QUERY)) {
-            row.next();
-            return new Timeline(row.getLong(1));
+        try (Connection connection = sessions.open(source, TIMEOUT)) {
+            return Sql.row(connection, TIMELINE_QUERY, row -> new Timeline(row.getLong(1)));
         }
     }
 
     /// Returns false if the source cannot be queried.
     public boolean isInRecovery(Conninfo source) {
-        try (Connection connection = sessions.open(source, TIMEOUT);
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_catalog.pg_is_in_recovery()")) {
-            return row.next() && row.getBoolean(1);
+        try (Connection connection = sessions.open(source, TIMEOUT)) {
+            return Sql.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1));
         } catch (SQLException e) {
             return false;
         }
     }
 
-    /// Runs a checkpoint on the source. The source enforces the timeout, because an abandoned session would wait
-    /// for the checkpoint indefinitely.
     public void checkpoint(Conninfo source, Duration timeout) throws SQLException {
-        try (Connection connection = sessions.open(source, timeout.plus(TIMEOUT));
-                Statement statement = connection.createStatement()) {
-            statement.execute("SET statement_timeout = " + timeout.toMillis());
-            statement.execute("CHECKPOINT");
+        try (Connection connection = sessions.open(source, timeout.plus(TIMEOUT))) {
+            Sql.checkpoint(connection, timeout);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.pgbaton.agent.postgres.wal;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.TimelineHistory;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.SettingQuery;
+import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +68,7 @@ public final class UpstreamQuery {
 
     /// Like [#createSlot], on an open connection.
     public static boolean ensureSlot(Connection connection, String slot) throws SQLException {
-        SettingQuery.column(connection, DROP_LOST, slot);
-        return !SettingQuery.column(connection, CREATE, slot, slot).isEmpty();
+        Sql.column(connection, DROP_LOST, slot);
+        return !Sql.column(connection, CREATE, slot, slot).isEmpty();
     }
 }
