@@ -158,9 +158,7 @@ final class Agent implements AutoCloseable {
                 new KeptSession(() -> server.postgres().connect(config.timing().hang()));
         this.slots = new ReplicationSlots(server, session);
         this.readiness = new ReadinessProbe(server, session);
-
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
-
         this.tasks = new TaskSteps(server, decisions, session, peers, this::describe);
         this.fitness = new FitnessWatch(server, decisions, session, readiness, peers, tasks, this::describe);
         this.pgBouncer = config.server()
@@ -243,7 +241,6 @@ final class Agent implements AutoCloseable {
         threads.startWorker("lease", new LeaseExpiryWatch(leases, fencing, wakeUp::signal));
         threads.startWorker("lease file", new LeaseFileRefresh(leases));
         threads.startWorker("renewals", leases::shareRenewals);
-
         Consumer<StateFileException> fatalErrorHandler = problem -> {
             ServerEvents.publishFatalError(cluster.events(), state.path(), String.valueOf(problem.getMessage()));
             onFatalError.accept(problem);

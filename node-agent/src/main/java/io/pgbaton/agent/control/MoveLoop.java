@@ -90,12 +90,11 @@ public final class MoveLoop {
         this.promotion =
                 new Promotion(server, cluster, session, new PrimaryPreparation(server, commits, archive), lineage);
         this.requiredSettings = new RequiredSettings(server, cluster, session::borrow);
-        this.standbyMoves = new StandbyMoves(server, cluster, lineage, requiredSettings);
+        this.standbyMoves = new StandbyMoves(server, cluster, lineage);
         this.messages = new MoveMessages(cluster.events(), standbyMoves, backoff);
         this.fencing = fencing;
         this.standbyCluster = standbyCluster;
         this.detachment = new Detachment(server, cluster, slots, requiredSettings);
-
         this.serviceOrders = new ServiceActions(server, cluster);
         this.catchUp = new ArchiveCatchUp(server);
     }
@@ -164,7 +163,6 @@ public final class MoveLoop {
             messages.log(move);
             standbyCluster.maintain();
             if (!situation.mode().controlsServer() || move instanceof Move.Detach) {
-
                 if (move instanceof Move.Stay) {
                     detachment.maintain(assignment);
                     return POLL_MILLIS;

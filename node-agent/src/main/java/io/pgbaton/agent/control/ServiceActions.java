@@ -5,20 +5,17 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.RequestedCheckpoint;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
+import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.request.ServiceAction;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 
 /// Runs the service actions that an operator requests (like repmgr's `node service`) and reports the result. Each
 /// request is attempted once, because the operator can repeat it.
@@ -97,11 +94,7 @@ final class ServiceActions {
         if (!ended.done()) {
             return ended;
         }
-        Optional<String> problem = checkBeforeStart();
-        if (problem.isPresent()) {
-            return Postgres.Outcome.failed(problem.get());
-        }
-        Postgres.Outcome started = ManagedParameters.start(server, cluster, START_TIMEOUT);
+        Postgres.Outcome started = RequiredSettings.start(server, cluster, Map.of(), START_TIMEOUT);
         server.observer().observe();
         return started.done() ? Postgres.Outcome.done("server restarted" + ended.message()) : started;
     }
@@ -115,14 +108,6 @@ final class ServiceActions {
                 : server.postgres().stopCleanly(server.timeouts().shutdown());
         Postgres.Outcome killed = server.postgres().kill(KILL_TIMEOUT);
         return killed.done() ? Postgres.Outcome.done(clean.done() ? "" : " (" + clean.message() + ")") : killed;
-    }
-
-    private Optional<String> checkBeforeStart() {
-        try {
-            return new InheritedSettingsRepair(server, cluster.events()).beforeStart();
-        } catch (IOException e) {
-            return Optional.of(ServerContext.oneLine(e));
-        }
     }
 
     /// Stops the server and keeps it stopped until an operator starts it.

@@ -44,7 +44,6 @@ public final class StandbyCluster {
 
     private final ServerContext server;
     private final DecisionLogState decisions;
-
     private final AppliedSettings applied;
     private final Runnable onChange;
     private final Map<Conninfo, RemoteSession> sessions = new HashMap<>();
@@ -56,7 +55,6 @@ public final class StandbyCluster {
         this.applied = new AppliedSettings(server, events, "source-settings");
         this.server = server;
         this.decisions = decisions;
-
         this.onChange = onChange;
     }
 

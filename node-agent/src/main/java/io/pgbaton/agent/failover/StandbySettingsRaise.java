@@ -2,13 +2,12 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.settings.InheritedSettingsRepair;
+import io.pgbaton.agent.settings.RequiredSettings;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +25,11 @@ final class StandbySettingsRaise {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final PreopenedSession session;
-    private final InheritedSettingsRepair inherited;
 
     StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
         this.server = server;
         this.cluster = cluster;
         this.session = session;
-        this.inherited = new InheritedSettingsRepair(server, cluster.events());
     }
 
     /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
@@ -49,16 +46,11 @@ final class StandbySettingsRaise {
         postgres.raiseSettings();
         postgres.stopCleanly(STOP_TIMEOUT);
         Postgres.Outcome killed = postgres.kill(KILL_TIMEOUT);
-        Optional<String> problem = killed.done() ? inherited.beforeStart() : Optional.of(killed.message());
-        if (problem.isPresent()) {
-            throw new IOException(problem.get());
-        }
-        Postgres.Outcome started =
-                ManagedParameters.start(server, cluster, server.timeouts().promote());
+        Duration timeout = server.timeouts().promote();
+        Postgres.Outcome started = killed.done() ? RequiredSettings.start(server, cluster, Map.of(), timeout) : killed;
         if (!started.done()) {
             throw new IOException(started.message());
         }
-        Duration timeout = server.timeouts().promote();
         return session.await(timeout, () -> server.observer().progress().isRecovering(timeout));
     }
 }

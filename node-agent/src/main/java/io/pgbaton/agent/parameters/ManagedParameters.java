@@ -1,6 +1,5 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
@@ -28,11 +27,6 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
 
     /// Keeps the periodic update from editing the files during a start.
     private static final Object LOCK = new Object();
-
-    /// Starts the server with the parameters of the latest view.
-    public static Postgres.Outcome start(ServerContext server, ClusterContext cluster, Duration timeout) {
-        return new ManagedParameters(server, cluster.decisions().log().view()).start(cluster.events(), timeout);
-    }
 
     private AppliedSettings applied(Events events) {
         return new AppliedSettings(server, events, "parameters");
@@ -115,8 +109,8 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
         }
     }
 
-    /// If the start fails, it tries the values of the last successful one.
-    private Postgres.Outcome start(Events events, Duration timeout) {
+    /// Starts the server with the view's parameters. If that fails, it tries the values of the last successful start.
+    public Postgres.Outcome start(Events events, Duration timeout) {
         synchronized (LOCK) {
             try {
                 // The cause of an earlier failure may be gone.

@@ -37,7 +37,6 @@ public final class ParameterSync {
     private final ReadinessProbe vitals;
     private final Events events;
     private final Runnable publish;
-
     private volatile @Nullable ParameterReport report;
     private @Nullable Inputs processed;
 

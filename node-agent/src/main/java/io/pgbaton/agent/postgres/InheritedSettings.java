@@ -28,7 +28,6 @@ public final class InheritedSettings {
     private final AgentConfig config;
     private final DataDirectory directory;
     private final PostgresPrograms programs;
-    private boolean dataDirectoryVerified;
 
     public InheritedSettings(AgentConfig config, DataDirectory directory, PostgresPrograms programs) {
         this.config = config;
@@ -36,14 +35,10 @@ public final class InheritedSettings {
         this.programs = programs;
     }
 
-    /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf. A match is cached.
+    /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf.
     public Optional<String> dataDirectoryMismatch() {
-        if (dataDirectoryVerified) {
-            return Optional.empty();
-        }
         String configuredDirectory = configured("data_directory");
         if (configuredDirectory.isEmpty() || isSame(Path.of(configuredDirectory), directory.path())) {
-            dataDirectoryVerified = true;
             return Optional.empty();
         }
         return Optional.of("data_directory is '" + configuredDirectory + "' in the PostgreSQL configuration but '"

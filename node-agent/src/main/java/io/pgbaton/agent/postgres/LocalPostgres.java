@@ -84,7 +84,6 @@ public final class LocalPostgres implements Postgres {
             return Outcome.failed("the killed postmaster is a zombie: its parent process does not reap it");
         }
         try {
-
             new TimelinePlaceholders(directory).removeUnused();
             StaleLockFiles locks = new StaleLockFiles(directory);
             locks.repair();

@@ -246,7 +246,6 @@ final class DataDirectoryRebuild {
                         server.assignment().view(),
                         server.config().timing().lease().toMillis(),
                         false));
-
         server.postgres().configure(following);
         if (server.config().server().replication().applyDelay().isPresent()) {
             server.postgres().configure(ReplicationSettings.undelayed());

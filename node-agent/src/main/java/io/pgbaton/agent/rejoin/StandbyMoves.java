@@ -16,7 +16,6 @@ import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
@@ -47,8 +46,7 @@ public final class StandbyMoves {
     private final Reinitialization reinit;
     private final StandbyStart starter;
 
-    public StandbyMoves(
-            ServerContext server, ClusterContext cluster, LineageTracker lineage, RequiredSettings settings) {
+    public StandbyMoves(ServerContext server, ClusterContext cluster, LineageTracker lineage) {
         this.server = server;
         this.cluster = cluster;
         this.replicationSettings = new ReplicationSettings(
@@ -59,7 +57,7 @@ public final class StandbyMoves {
         this.report = new RejoinReport(
                 server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
         this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
-        this.starter = new StandbyStart(server, cluster, replicationSettings, settings);
+        this.starter = new StandbyStart(server, cluster, replicationSettings);
         this.reinit = new Reinitialization(server, cluster, rebuild, attempts, report);
         this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
         this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);

@@ -5,7 +5,6 @@ import io.pgbaton.agent.decide.RecoveryFailure;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.ReplicationSettings;
@@ -13,8 +12,8 @@ import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,20 +30,14 @@ final class StandbyStart {
     private final ServerContext server;
     private final ClusterContext cluster;
     private final ReplicationSettings replicationSettings;
-    private final RequiredSettings settings;
     private boolean lastStartSucceeded;
     private Optional<String> lastError = Optional.empty();
     private int failures;
 
-    StandbyStart(
-            ServerContext server,
-            ClusterContext cluster,
-            ReplicationSettings replicationSettings,
-            RequiredSettings settings) {
+    StandbyStart(ServerContext server, ClusterContext cluster, ReplicationSettings replicationSettings) {
         this.server = server;
         this.cluster = cluster;
         this.replicationSettings = replicationSettings;
-        this.settings = settings;
     }
 
     MoveResult run(Move.Source source) {
@@ -72,27 +65,21 @@ final class StandbyStart {
 
     private MoveResult configureAndStart(Move.Source source) {
         try {
-            Optional<String> problem = settings.beforeStart();
-            if (problem.isPresent()) {
-                return MoveResult.failed(problem.get());
-            }
             if (server.directory().isUnstartedBackup()) {
                 server.state().markReplaced();
             }
-
-            switch (source) {
-                case Move.AsConfigured _ -> {}
-                case Move.NoUpstream _ -> server.postgres().configure(ReplicationSettings.withoutUpstream());
-                case Move.From(NodeId upstream) ->
-                    server.postgres()
-                            .configure(replicationSettings.toFollow(replicationSettings.conninfoOf(
-                                    cluster.decisions().log().view(), upstream)));
-            }
-            Postgres.Outcome started = ManagedParameters.start(server, cluster, START_TIMEOUT);
+            Map<String, String> upstream = switch (source) {
+                case Move.AsConfigured _ -> Map.of();
+                case Move.NoUpstream _ -> ReplicationSettings.withoutUpstream();
+                case Move.From(NodeId node) ->
+                    replicationSettings.toFollow(replicationSettings.conninfoOf(
+                            cluster.decisions().log().view(), node));
+            };
+            Postgres.Outcome started = RequiredSettings.start(server, cluster, upstream, START_TIMEOUT);
             server.observer().observe();
             cluster.heartbeats().publish();
             return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());
-        } catch (SQLException | IOException e) {
+        } catch (IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
     }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// Overrides harmful inherited settings before each start, and whenever the configuration changes while the
 /// server runs. The files are then also correct if something else starts the server. Each override is reported
 /// once.
-public final class InheritedSettingsRepair {
+final class InheritedSettingsRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
@@ -32,12 +32,11 @@ public final class InheritedSettingsRepair {
     private final Events events;
     private final InheritedSettings inherited;
     private @Nullable FileTime lastChecked;
-
     private String lastReload = "";
     private long failedAt;
     private String lastFailure = "";
 
-    public InheritedSettingsRepair(ServerContext server, Events events) {
+    InheritedSettingsRepair(ServerContext server, Events events) {
         this.server = server;
         this.events = events;
         this.inherited =
@@ -45,7 +44,7 @@ public final class InheritedSettingsRepair {
     }
 
     /// Returns why the server must not be started, or empty if its configuration is correct.
-    public Optional<String> beforeStart() throws IOException {
+    Optional<String> beforeStart() throws IOException {
         Optional<String> conflict = inherited.dataDirectoryMismatch();
         if (conflict.isEmpty()) {
             report(inherited.beforeStart());

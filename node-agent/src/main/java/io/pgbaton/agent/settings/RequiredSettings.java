@@ -10,6 +10,8 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.parameters.ManagedParameters;
+import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.report.Events;
@@ -19,8 +21,10 @@ import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class RequiredSettings {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequiredSettings.class);
+
+    private static final String RECORD = "settings";
 
     private final ServerContext server;
     private final DecisionLogState decisions;
@@ -49,7 +55,7 @@ public final class RequiredSettings {
         this.decisions = cluster.decisions();
         this.events = cluster.events();
         this.session = session;
-        this.applied = new AppliedSettings(server, events, "settings");
+        this.applied = new AppliedSettings(server, events, RECORD);
         this.inherited = new InheritedSettingsRepair(server, events);
         this.marker = new ClusterMarker(server, events);
         this.refresh = new UpstreamSettingsRefresh(
@@ -58,17 +64,25 @@ public final class RequiredSettings {
         this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
 
-    /// Configures a stopped server to start as a standby. Returns why it must not be started.
-    public Optional<String> beforeStart() throws IOException, SQLException {
-        Optional<String> problem = inherited.beforeStart();
-        if (problem.isEmpty()) {
+    /// Starts a stopped server as a standby. `upstream` has the settings that change its upstream, if any.
+    public static Postgres.Outcome start(
+            ServerContext server, ClusterContext cluster, Map<String, String> upstream, Duration timeout) {
+        try {
+            Optional<String> problem = new InheritedSettingsRepair(server, cluster.events()).beforeStart();
+            if (problem.isPresent()) {
+                return Postgres.Outcome.failed(problem.get());
+            }
             Map<String, String> found = server.directory().autoConf().values();
             Map<String, String> required =
-                    SettingPlan.forStandby(server.assignment().view(), leaseMillis(), server.isRestoring());
-            server.postgres().configure(required);
-            applied.applied(required, found);
+                    SettingPlan.forStandby(server.assignment().view(), leaseMillis(server), server.isRestoring());
+            Map<String, String> all = new TreeMap<>(required);
+            all.putAll(upstream);
+            server.postgres().configure(all);
+            new AppliedSettings(server, cluster.events(), RECORD).applied(required, found);
+        } catch (IOException | SQLException e) {
+            return Postgres.Outcome.failed(ServerContext.oneLine(e));
         }
-        return problem;
+        return new ManagedParameters(server, cluster.decisions().log().view()).start(cluster.events(), timeout);
     }
 
     /// Removes the agent's values from a server that is being detached, whether it runs or not.
@@ -114,7 +128,7 @@ public final class RequiredSettings {
         SettingPlan plan = SettingPlan.of(
                 assignment,
                 new SettingPlan.Server(role, streams, found, usesSlot),
-                leaseMillis(),
+                leaseMillis(server),
                 replication.applyDelay());
         Map<String, String> changes = applied.outstanding(plan.required(), found);
         if (!changes.isEmpty()) {
@@ -153,7 +167,7 @@ public final class RequiredSettings {
         followed = move instanceof Move.Stay && observation.streams() ? active : null;
     }
 
-    private long leaseMillis() {
+    private static long leaseMillis(ServerContext server) {
         return server.config().timing().lease().toMillis();
     }
 }

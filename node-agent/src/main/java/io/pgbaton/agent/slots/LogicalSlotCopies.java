@@ -46,7 +46,6 @@ public final class LogicalSlotCopies {
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
 
     private final ServerContext server;
-
     private final Sessions sessions;
 
     /// A slot can be changed only from its own database, and a temporary slot lasts as long as its session.
@@ -58,7 +57,6 @@ public final class LogicalSlotCopies {
 
     public LogicalSlotCopies(ServerContext server) {
         this.server = server;
-
         this.sessions = Sessions.of(server.config());
     }
 

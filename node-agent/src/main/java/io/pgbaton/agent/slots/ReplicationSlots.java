@@ -61,7 +61,6 @@ public final class ReplicationSlots {
     private final SlotPlan.Settings settings;
     /// Lists the slots that pgbaton owns on this server.
     private final Path ledger;
-
     private final Map<String, Long> inactiveSince = new HashMap<>();
     private volatile Usage usage = new Usage(Map.of(), List.of(), Map.of());
     /// Whether copies must be advanced, or a slot is about to become idle.

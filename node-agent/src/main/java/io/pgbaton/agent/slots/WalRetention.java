@@ -61,7 +61,6 @@ final class WalRetention {
     private final ServerContext server;
     /// An error drops the temporary slots of a session, so this one is not shared.
     private final KeptSession session;
-
     private @Nullable Lsn busyMark;
     private long busyUntil = System.nanoTime();
     private long dueAt = System.nanoTime();
