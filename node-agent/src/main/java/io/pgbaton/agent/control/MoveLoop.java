@@ -46,6 +46,8 @@ public final class MoveLoop {
 
     private static final Logger LOG = LoggerFactory.getLogger(MoveLoop.class);
     private static final long POLL_MILLIS = 250;
+    /// A healthy node of a steady cluster waits for no timeout. A decision or a change of the server wakes it up.
+    private static final long IDLE_POLL_MILLIS = 1_000;
 
     private final ServerContext server;
     private final ClusterContext cluster;
@@ -186,7 +188,7 @@ public final class MoveLoop {
                 session.maintain(server.observer().last());
                 archive.maintain(server.observer().last(), session::borrow);
                 lineage.update(cluster.decisions().log(), server.observer().last());
-                return POLL_MILLIS;
+                return isIdle(assignment, server.observer().last()) ? IDLE_POLL_MILLIS : POLL_MILLIS;
             }
             long now = System.nanoTime();
             long wait =
@@ -198,6 +200,13 @@ public final class MoveLoop {
             LOG.error("Unexpected error in the control loop: {}", e.toString(), e);
             return 1_000;
         }
+    }
+
+    private boolean isIdle(Assignment assignment, Observation last) {
+        return assignment.mode() == NodeMode.MANAGED
+                && assignment.isSteady()
+                && (last.streams() || last.runsAs(Role.PRIMARY))
+                && server.observer().archiveBacklog() == null;
     }
 
     /// Resets the record of reported failures when the node has recovered or an operator makes a new request.

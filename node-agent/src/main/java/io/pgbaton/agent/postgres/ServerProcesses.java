@@ -34,24 +34,23 @@ public final class ServerProcesses {
 
     /// Returns the postmaster if the pid file names a live process of this directory.
     public Optional<DataDirectory.Postmaster> postmaster() {
-        Optional<DataDirectory.Postmaster> found = directory.postmaster().filter(pidFile -> isHere(pidFile.pid()));
-        if (found.isPresent()) {
-            remember(found.get());
+        Optional<DataDirectory.Postmaster> found = directory.postmaster();
+        KnownPostmaster known = lastKnown;
+        if (known != null
+                && found.equals(Optional.of(known.pidFile()))
+                && known.process().isAlive()
+                && !isExiting(PROC.resolve(Long.toString(known.pidFile().pid())))) {
+            return found;
+        }
+        if (found.isPresent() && isHere(found.get().pid())) {
+            if (relocated().isEmpty()) {
+                lastKnown = ProcessHandle.of(found.get().pid())
+                        .map(process -> new KnownPostmaster(process, found.get()))
+                        .orElse(null);
+            }
             return found;
         }
         return relocated().map(KnownPostmaster::pidFile);
-    }
-
-    private void remember(DataDirectory.Postmaster found) {
-        KnownPostmaster before = lastKnown;
-        boolean known = before != null
-                && before.pidFile().equals(found)
-                && before.process().isAlive();
-        if (!known && relocated().isEmpty()) {
-            lastKnown = ProcessHandle.of(found.pid())
-                    .map(process -> new KnownPostmaster(process, found))
-                    .orElse(null);
-        }
     }
 
     /// Returns the last known postmaster if it is alive but its working directory has moved.

@@ -4,6 +4,7 @@ import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import java.time.Duration;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ public final class ObservationLoop implements Runnable {
             Observation before = observer.last();
             Observation observation = observer.observe();
             heartbeats.publishIfDue();
-            if (observation.differsFrom(before)) {
+            if (observation.differsFrom(before) || !Objects.equals(observation.generation(), before.generation())) {
                 onChange.run();
             }
             serverEvents.publish(observation, System.nanoTime() / 1_000_000);
