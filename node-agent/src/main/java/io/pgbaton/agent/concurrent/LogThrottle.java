@@ -1,19 +1,38 @@
 package io.pgbaton.agent.concurrent;
 
+import io.pgbaton.agent.move.ServerContext;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
 
 /// Limits a recurring log message to once a minute.
 public final class LogThrottle {
 
     private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final AtomicLong lastLogged = new AtomicLong(System.nanoTime() - INTERVAL_NANOS);
+    private long loggedAt = System.nanoTime() - INTERVAL_NANOS;
+    private String last = "";
+
+    /// Logs "Failed to `purpose`" with the cause, if that message is due.
+    public void failed(Logger log, String purpose, Exception cause) {
+        String reason = ServerContext.oneLine(cause);
+        if (isDue(reason)) {
+            log.warn("Failed to {}: {}", purpose, reason);
+        }
+    }
 
     /// Returns true for at most one caller per minute.
     public boolean isDue() {
-        long last = lastLogged.get();
+        return isDue("");
+    }
+
+    /// Like [#isDue()], but also true whenever the message changes.
+    public synchronized boolean isDue(String message) {
         long now = System.nanoTime();
-        return now - last >= INTERVAL_NANOS && lastLogged.compareAndSet(last, now);
+        if (message.equals(last) && now - loggedAt < INTERVAL_NANOS) {
+            return false;
+        }
+        last = message;
+        loggedAt = now;
+        return true;
     }
 }

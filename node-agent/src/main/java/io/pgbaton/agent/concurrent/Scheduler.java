@@ -1,6 +1,5 @@
 package io.pgbaton.agent.concurrent;
 
-import io.pgbaton.agent.move.ServerContext;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -45,7 +44,6 @@ public final class Scheduler {
         private volatile boolean reactive;
         private @Nullable Thread runner;
         private long dueAt;
-        private String lastFailure = "";
 
         private Job(String purpose, LongSupplier intervalMillis, Work work) {
             this.purpose = purpose;
@@ -68,12 +66,9 @@ public final class Scheduler {
             try {
                 work.run();
             } catch (IOException | SQLException | RuntimeException e) {
-                String failure = ServerContext.oneLine(e);
-                if ((warnings.isDue() || !failure.equals(lastFailure))
-                        && !Thread.currentThread().isInterrupted()) {
-                    LOG.warn("Failed to {}: {}", purpose, failure);
+                if (!Thread.currentThread().isInterrupted()) {
+                    warnings.failed(LOG, purpose, e);
                 }
-                lastFailure = failure;
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

@@ -106,9 +106,7 @@ final class Detachment {
                 promoteIfConfirmed();
             }
         } catch (IOException | SQLException e) {
-            if (warnings.isDue()) {
-                LOG.warn("Failed to prepare the detached server, will retry: {}", ServerContext.oneLine(e));
-            }
+            warnings.failed(LOG, "prepare the detached server", e);
         }
     }
 

@@ -101,9 +101,7 @@ public final class StandbyCluster {
             try {
                 update(source.get(), down);
             } catch (SQLException | IOException e) {
-                if (warnings.isDue()) {
-                    LOG.warn("Failed to follow the external source: {}", ServerContext.oneLine(e));
-                }
+                warnings.failed(LOG, "follow the external source", e);
             }
             checkedAt = System.nanoTime();
         }

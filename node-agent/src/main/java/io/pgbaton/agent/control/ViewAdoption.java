@@ -1,5 +1,6 @@
 package io.pgbaton.agent.control;
 
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.failover.CommitQuorum;
@@ -28,7 +29,7 @@ final class ViewAdoption {
     private final ClusterContext cluster;
     private final CommitQuorum commits;
     private String checkedGeneration = "";
-    private String lastFailure = "";
+    private final LogThrottle warnings = new LogThrottle();
 
     ViewAdoption(ClusterContext cluster, CommitQuorum commits) {
         this.cluster = cluster;
@@ -81,13 +82,8 @@ final class ViewAdoption {
                             cluster.durable().current().view() == log.view().version())
                     .ifPresent(this::reportManualChange);
             checkedGeneration = status.generation();
-            lastFailure = "";
         } catch (IOException | SQLException e) {
-            String failure = ServerContext.oneLine(e);
-            if (!failure.equals(lastFailure)) {
-                LOG.warn("Failed to check or restore synchronous_standby_names: {}", failure);
-            }
-            lastFailure = failure;
+            warnings.failed(LOG, "check or restore synchronous_standby_names", e);
         }
     }
 

@@ -47,12 +47,7 @@ public final class ReadinessQuery {
             List<String> copiedSlots,
             List<String> raisable,
             long unloggedRelations,
-            List<Path> unwritable) {
-
-        public HostFacts(@Nullable Long archiveReady, long walBytes, List<ServerVitals.Volume> volumes, boolean slots) {
-            this(archiveReady, walBytes, volumes, slots, List.of(), List.of(), 0, List.of());
-        }
-    }
+            List<Path> unwritable) {}
 
     public static Readiness run(Connection connection, HostFacts host) throws SQLException {
         try (Statement statement = connection.createStatement();

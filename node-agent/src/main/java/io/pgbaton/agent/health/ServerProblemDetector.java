@@ -57,10 +57,6 @@ public final class ServerProblemDetector {
             Supplier<Optional<ServerProblem>> storage,
             LongFunction<Optional<String>> state) {}
 
-    public ServerProblemDetector(Sources sources) {
-        this(sources, () -> false);
-    }
-
     /// `restoring` is whether the server is in a deliberate point-in-time recovery.
     public ServerProblemDetector(Sources sources, BooleanSupplier restoring) {
         this.sources = sources;

@@ -41,16 +41,6 @@ public record ServerStatus(
             @Nullable String replayBlockedBy,
             boolean settingsTooLow) {
 
-        public Receiver(
-                String primaryConninfo,
-                @Nullable String state,
-                @Nullable Long lastMessageMillis,
-                @Nullable Long lagBytes,
-                @Nullable Long lagMillis,
-                boolean delayed) {
-            this(primaryConninfo, state, lastMessageMillis, lagBytes, lagMillis, delayed, null, null, false);
-        }
-
         public boolean streams() {
             return "streaming".equals(state);
         }

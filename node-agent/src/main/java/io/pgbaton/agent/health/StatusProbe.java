@@ -113,8 +113,15 @@ public final class StatusProbe implements AutoCloseable {
 
     /// Whether the session is still usable after an error. It is kept, because whatever blocks a query may also
     /// block new connections.
-    static boolean survives(Connection session, SQLException e) throws SQLException {
-        return SessionFailure.of(e) == SessionFailure.ANSWERED && !isSessionTerminated(e) && !session.isClosed();
+    static boolean survives(@Nullable Connection session, SQLException e) {
+        try {
+            return session != null
+                    && SessionFailure.of(e) == SessionFailure.ANSWERED
+                    && !isSessionTerminated(e)
+                    && !session.isClosed();
+        } catch (SQLException _) {
+            return false;
+        }
     }
 
     /// Sets `statement_timeout`, so that a responsive server reports a blocked query before the client times out. A

@@ -124,7 +124,9 @@ public final class WriteProbe {
             stalled = false;
             refused = null;
         } catch (SQLException e) {
-            closeUnlessUsable(e);
+            if (!StatusProbe.survives(open, e)) {
+                close();
+            }
             // The observer handles broken connections and a server without free connection slots.
             boolean timedOut = open != null && SessionFailure.of(e) == SessionFailure.TIMED_OUT;
             if (timedOut && !stalled) {
@@ -170,18 +172,6 @@ public final class WriteProbe {
         return new Refused(
                 String.valueOf(e.getSQLState()),
                 String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given"));
-    }
-
-    private void closeUnlessUsable(SQLException e) {
-        Connection open = connection;
-        try {
-            if (open != null && StatusProbe.survives(open, e)) {
-                return;
-            }
-        } catch (SQLException broken) {
-            // The connection has closed in the meantime.
-        }
-        close();
     }
 
     private void close() {

@@ -25,29 +25,4 @@ public record AgentNodeStatus(
         List<String> idleSlots,
         Map<String, Long> unusedSlots,
         @Nullable Long archiveReady,
-        RoutingState routing) {
-
-    /// For a witness, to which no client is routed.
-    public AgentNodeStatus(
-            NodeDescribed described,
-            Heartbeat heartbeat,
-            AgentLeaseStatus lease,
-            @Nullable ClusterView view,
-            long busAckAgeMillis,
-            Map<String, Long> slots,
-            List<String> idleSlots,
-            Map<String, Long> unusedSlots,
-            @Nullable Long archiveReady) {
-        this(
-                described,
-                heartbeat,
-                lease,
-                view,
-                busAckAgeMillis,
-                slots,
-                idleSlots,
-                unusedSlots,
-                archiveReady,
-                RoutingState.NONE);
-    }
-}
+        RoutingState routing) {}

@@ -10,7 +10,7 @@ import java.util.Map;
 /// The facts, other than the server's state, by which load balancers select a standby.
 public record RoutingState(Map<String, String> tags, boolean drained, boolean synchronous, boolean standbyLeader) {
 
-    static final RoutingState NONE = new RoutingState(Map.of(), false, false, false);
+    public static final RoutingState NONE = new RoutingState(Map.of(), false, false, false);
 
     /// `unmanagedSynchronous` applies while pgbaton does not choose the synchronous standbys.
     public static RoutingState of(NodeDescribed self, ClusterView view, boolean unmanagedSynchronous) {

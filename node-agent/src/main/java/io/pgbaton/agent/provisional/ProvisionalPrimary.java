@@ -1,5 +1,6 @@
 package io.pgbaton.agent.provisional;
 
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.decide.OfflineRules;
 import io.pgbaton.agent.decide.ProvisionalViews;
 import io.pgbaton.agent.decide.TermConsent;
@@ -27,7 +28,7 @@ public final class ProvisionalPrimary {
     private final EmergencyPromotion emergency;
     private @Nullable ClusterView distributed;
     private long waitingSince;
-    private String lastObstacle = "";
+    private final LogThrottle warnings = new LogThrottle();
 
     /// `ackAgeMillis` returns the time since Kafka last acknowledged a heartbeat.
     public ProvisionalPrimary(TermExchange exchange, LongSupplier ackAgeMillis) {
@@ -99,8 +100,7 @@ public final class ProvisionalPrimary {
     }
 
     private void report(String obstacle) {
-        if (!obstacle.equals(lastObstacle)) {
-            lastObstacle = obstacle;
+        if (warnings.isDue(obstacle)) {
             LOG.warn(
                     "Cannot become the primary without the failover service: {}. See docs/troubleshooting/kafka-outage.md.",
                     obstacle);

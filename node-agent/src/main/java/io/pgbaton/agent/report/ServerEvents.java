@@ -59,10 +59,6 @@ public final class ServerEvents {
             Supplier<Map<String, Long>> unusedSlots,
             Runnable onChange) {}
 
-    public ServerEvents(Events events, ServerProblemDetector detector, Sources sources) {
-        this(events, detector, sources, () -> false);
-    }
-
     /// `leaseExpired` distinguishes a fenced server from one that has crashed.
     public ServerEvents(Events events, ServerProblemDetector detector, Sources sources, BooleanSupplier leaseExpired) {
         this.leaseExpired = leaseExpired;

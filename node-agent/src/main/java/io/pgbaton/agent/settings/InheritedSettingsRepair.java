@@ -17,15 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Overrides harmful inherited settings before each start, and whenever the configuration changes while the
 /// server runs. The files are then also correct if something else starts the server. Each override is reported
 /// once.
 final class InheritedSettingsRepair {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InheritedSettingsRepair.class);
     private static final long RETRY_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final ServerContext server;
@@ -33,8 +30,7 @@ final class InheritedSettingsRepair {
     private final InheritedSettings inherited;
     private @Nullable FileTime lastChecked;
     private String lastReload = "";
-    private long failedAt;
-    private String lastFailure = "";
+    private long retryAt = System.nanoTime();
 
     InheritedSettingsRepair(ServerContext server, Events events) {
         this.server = server;
@@ -54,10 +50,9 @@ final class InheritedSettingsRepair {
 
     /// Checks a running server through an existing session. Every election modifies the file, and a new login with
     /// TLS and SCRAM would be the slowest step of the election.
-    void check(SessionSupplier session, String generation) throws IOException {
+    void check(SessionSupplier session, String generation) throws IOException, SQLException {
         FileTime lastModified = lastModified();
-        boolean wait = !lastFailure.isEmpty() && System.nanoTime() - failedAt < RETRY_NANOS;
-        if (wait) {
+        if (System.nanoTime() - retryAt < 0) {
             return;
         }
         try {
@@ -76,14 +71,9 @@ final class InheritedSettingsRepair {
             // Store the time from before the check, so that any later write, including ours, triggers another
             // check.
             lastChecked = lastModified;
-            lastFailure = "";
         } catch (SQLException e) {
-            failedAt = System.nanoTime();
-            String message = ServerContext.oneLine(e);
-            if (!message.equals(lastFailure)) {
-                lastFailure = message;
-                LOG.warn("Failed to override inherited PostgreSQL settings: {}", message);
-            }
+            retryAt = System.nanoTime() + RETRY_NANOS;
+            throw e;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.settings;
 
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.Move;
@@ -48,7 +49,7 @@ public final class RequiredSettings {
     private final SynchronizedStandbySlots synchronizedSlots;
     /// The active `primary_conninfo` when the node last needed no move.
     private @Nullable String followed;
-    private String lastWarning = "";
+    private final LogThrottle warnings = new LogThrottle();
 
     public RequiredSettings(ServerContext server, ClusterContext cluster, SessionSupplier session) {
         this.server = server;
@@ -111,11 +112,7 @@ public final class RequiredSettings {
                 maintainReplication(assignment, observation, status);
             }
         } catch (IOException | SQLException | IllegalArgumentException e) {
-            String failure = ServerContext.oneLine(e);
-            if (!failure.equals(lastWarning)) {
-                lastWarning = failure;
-                LOG.warn("Failed to apply the required PostgreSQL settings: {}", failure);
-            }
+            warnings.failed(LOG, "apply the required PostgreSQL settings", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.slots;
 
+import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Assignment;
@@ -49,11 +50,11 @@ public final class LogicalSlotCopies {
     private final Sessions sessions;
 
     /// A slot can be changed only from its own database, and a temporary slot lasts as long as its session.
-    private final Map<Conninfo, Connection> connections = new HashMap<>();
+    private final Map<Conninfo, KeptSession> connections = new HashMap<>();
 
     private final Set<String> verified = new HashSet<>();
     private final Map<String, Long> failedAt = new HashMap<>();
-    private String lastFailure = "";
+    private final LogThrottle warnings = new LogThrottle();
 
     public LogicalSlotCopies(ServerContext server) {
         this.server = server;
@@ -78,8 +79,7 @@ public final class LogicalSlotCopies {
     }
 
     private void warn(String failure) {
-        if (!failure.equals(lastFailure)) {
-            lastFailure = failure;
+        if (warnings.isDue(failure)) {
             LOG.warn("Failed to copy the primary's logical replication slots: {}", failure);
         }
     }
@@ -233,12 +233,7 @@ public final class LogicalSlotCopies {
     }
 
     private Connection connection(Conninfo key, SessionSupplier opener) throws SQLException {
-        Connection connection = connections.get(key);
-        if (connection == null || connection.isClosed()) {
-            connection = opener.borrow();
-            connections.put(key, connection);
-        }
-        return connection;
+        return connections.computeIfAbsent(key, _ -> new KeptSession(opener)).get();
     }
 
     private void closeAll() {
@@ -246,6 +241,6 @@ public final class LogicalSlotCopies {
     }
 
     private void close(Conninfo key) {
-        Sessions.discard(connections.remove(key));
+        Optional.ofNullable(connections.remove(key)).ifPresent(KeptSession::close);
     }
 }

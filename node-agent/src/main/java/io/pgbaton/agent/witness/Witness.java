@@ -10,6 +10,7 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.http.RoutingState;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.kafka.AgentProducer;
 import io.pgbaton.agent.kafka.DecisionReader;
@@ -204,7 +205,8 @@ public final class Witness implements AutoCloseable {
                 Map.of(),
                 List.of(),
                 Map.of(),
-                null);
+                null,
+                RoutingState.NONE);
     }
 
     @Override

@@ -28,7 +28,8 @@ class ReadinessQueryTest {
         ServerVitals vitals;
         try (Connection connection =
                 DriverManager.getConnection(server.jdbcUrl().replace("=postgres", "=watcher"))) {
-            Readiness readiness = ReadinessQuery.run(connection, new ReadinessQuery.HostFacts(0L, 1, DISKS, true));
+            Readiness readiness = ReadinessQuery.run(
+                    connection, new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of()));
             vitals = Objects.requireNonNull(readiness.vitals());
         }
 

@@ -23,15 +23,17 @@ class TroubleDetectorTest {
     private Optional<ServerProblem> storage = Optional.empty();
     private Optional<String> state = Optional.empty();
     private boolean readOnly;
-    private final ServerProblemDetector troubles = new ServerProblemDetector(new ServerProblemDetector.Sources(
-            () -> refusal,
-            Optional::empty,
-            () -> readOnly,
-            () -> stalled,
-            () -> refused,
-            Optional::empty,
-            () -> storage,
-            _ -> state));
+    private final ServerProblemDetector troubles = new ServerProblemDetector(
+            new ServerProblemDetector.Sources(
+                    () -> refusal,
+                    Optional::empty,
+                    () -> readOnly,
+                    () -> stalled,
+                    () -> refused,
+                    Optional::empty,
+                    () -> storage,
+                    _ -> state),
+            () -> false);
 
     @Test
     void attributesCrashToFullDisk() {
@@ -179,13 +181,15 @@ class TroubleDetectorTest {
 
     private static Observation replayedTo(long position) {
         Heartbeat.Wal wal = new Heartbeat.Wal(new Timeline(1), null, null, null, new Lsn(position));
-        ServerStatus.Receiver receiver = new ServerStatus.Receiver("host=n1", null, 10L, null, 0L, false);
+        ServerStatus.Receiver receiver =
+                new ServerStatus.Receiver("host=n1", null, 10L, null, 0L, false, null, null, false);
         ServerStatus status = new ServerStatus(Role.STANDBY, 150_000, wal, receiver, List.of(), "");
         return new Observation(ServerState.RUNNING, Role.STANDBY, null, status, 0L);
     }
 
     private static Observation delayed(@Nullable String receiver) {
-        return running(Role.STANDBY, new ServerStatus.Receiver("host=n1", receiver, 10L, 4_096L, 0L, true));
+        return running(
+                Role.STANDBY, new ServerStatus.Receiver("host=n1", receiver, 10L, 4_096L, 0L, true, null, null, false));
     }
 
     private static Observation paused(@Nullable String state, long received) {
@@ -207,7 +211,7 @@ class TroubleDetectorTest {
     }
 
     private static Observation running(Role role, @Nullable String receiver, long lag) {
-        return running(role, new ServerStatus.Receiver("host=n1", receiver, 10L, lag, 0L, false));
+        return running(role, new ServerStatus.Receiver("host=n1", receiver, 10L, lag, 0L, false, null, null, false));
     }
 
     private static Observation running(Role role, ServerStatus.Receiver receiver) {

@@ -70,7 +70,8 @@ class MetricsTest {
                 Map.of("pgbaton_3", 512L),
                 List.of(),
                 Map.of(),
-                null);
+                null,
+                RoutingState.NONE);
     }
 
     private static String metrics(Set<MetricDialect> dialects) {

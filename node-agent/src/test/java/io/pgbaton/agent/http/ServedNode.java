@@ -102,7 +102,8 @@ final class ServedNode implements AutoCloseable {
                 Map.of(),
                 List.of(),
                 Map.of(),
-                null);
+                null,
+                RoutingState.NONE);
     }
 
     URI front(String path) {

@@ -52,15 +52,17 @@ class ServerEventsTest {
     };
 
     private ServerEvents agent() {
-        ServerProblemDetector troubles = new ServerProblemDetector(new ServerProblemDetector.Sources(
-                Optional::empty,
-                Optional::empty,
-                () -> false,
-                () -> false,
-                () -> refused,
-                Optional::empty,
-                Optional::empty,
-                _ -> Optional.empty()));
+        ServerProblemDetector troubles = new ServerProblemDetector(
+                new ServerProblemDetector.Sources(
+                        Optional::empty,
+                        Optional::empty,
+                        () -> false,
+                        () -> false,
+                        () -> refused,
+                        Optional::empty,
+                        Optional::empty,
+                        _ -> Optional.empty()),
+                () -> false);
         return new ServerEvents(
                 events,
                 troubles,
@@ -70,7 +72,8 @@ class ServerEventsTest {
                         new GuardJournal(state, () -> true),
                         () -> members,
                         () -> unused,
-                        () -> described++));
+                        () -> described++),
+                () -> false);
     }
 
     private List<String> observe(ServerEvents serverEvents, Observation seen) {
@@ -85,7 +88,7 @@ class ServerEventsTest {
                 Role.PRIMARY,
                 150_004,
                 wal,
-                new ServerStatus.Receiver("", null, null, null, null, false),
+                new ServerStatus.Receiver("", null, null, null, null, false, null, null, false),
                 List.of(attached),
                 "");
         return new Observation(ServerState.RUNNING, Role.PRIMARY, null, status, null);

@@ -49,15 +49,17 @@ public final class ServerScript {
     private long millis;
 
     private ServerScript() {
-        ServerProblemDetector troubles = new ServerProblemDetector(new ServerProblemDetector.Sources(
-                () -> refusal,
-                Optional::empty,
-                () -> false,
-                () -> stalled,
-                () -> refused,
-                () -> unconfirmed,
-                () -> storage,
-                _ -> stateDirectory));
+        ServerProblemDetector troubles = new ServerProblemDetector(
+                new ServerProblemDetector.Sources(
+                        () -> refusal,
+                        Optional::empty,
+                        () -> false,
+                        () -> stalled,
+                        () -> refused,
+                        () -> unconfirmed,
+                        () -> storage,
+                        _ -> stateDirectory),
+                () -> false);
         serverEvents = new ServerEvents(
                 new Events() {
                     @Override
@@ -205,7 +207,7 @@ public final class ServerScript {
                 role,
                 150_000,
                 new Heartbeat.Wal(new Timeline(1), null, at, at, at),
-                new ServerStatus.Receiver(from, receiver, 10L, lag, 0L, false),
+                new ServerStatus.Receiver(from, receiver, 10L, lag, 0L, false, null, null, false),
                 List.of(),
                 "");
     }
