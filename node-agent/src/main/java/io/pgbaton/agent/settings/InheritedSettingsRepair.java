@@ -50,7 +50,9 @@ final class InheritedSettingsRepair {
 
     /// Checks a running server through an existing session. Every election modifies the file, and a new login with
     /// TLS and SCRAM would be the slowest step of the election.
-    void check(SessionSupplier session, String generation) throws IOException, SQLException {
+    ///
+    /// @param generation changes with each reload; null during a change of primary, which reloads often
+    void check(SessionSupplier session, @Nullable String generation) throws IOException, SQLException {
         FileTime lastModified = lastModified();
         if (System.nanoTime() - retryAt < 0) {
             return;
@@ -78,8 +80,8 @@ final class InheritedSettingsRepair {
     }
 
     /// An edit of `postgresql.conf` leaves `postgresql.auto.conf` unchanged, but is followed by a reload.
-    private void checkAfterReload(String reload) throws SQLException, IOException {
-        if (reload.equals(lastReload)) {
+    private void checkAfterReload(@Nullable String reload) throws SQLException, IOException {
+        if (reload == null || reload.equals(lastReload)) {
             return;
         }
         Optional<String> edited = inherited.editedRestoreCommand();

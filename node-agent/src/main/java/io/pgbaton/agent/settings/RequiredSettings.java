@@ -144,7 +144,7 @@ public final class RequiredSettings {
             // The previous agent process may have died right after promoting a restored server.
             new TargetedRecovery(server.directory()).finish();
         }
-        inherited.check(session, status.generation());
+        inherited.check(session, assignment.isSteady() ? status.generation() : null);
         if (primary == assignment.view().isPrimary(assignment.self())) {
             synchronizedSlots.updateIfDue(session, assignment.view());
         }

@@ -30,8 +30,10 @@ class ModeTransitionsTest {
 
     private static final String SLOTS =
             "SELECT coalesce(string_agg(slot_name, ',' ORDER BY slot_name), '') FROM pg_replication_slots WHERE NOT temporary";
-    private static final String SETTINGS =
-            "SELECT current_setting('restart_after_crash') || ' ' || current_setting('wal_receiver_timeout')";
+    private static final String SETTINGS = """
+            SELECT coalesce(string_agg(setting, ' ' ORDER BY name), '') FROM pg_settings
+             WHERE name IN ('restart_after_crash', 'wal_receiver_timeout') AND sourcefile LIKE '%auto.conf'
+            """;
     private static final String IN_RECOVERY = "SELECT pg_is_in_recovery()";
     private static final String WITH_SLOTS = "use_replication_slots = on";
     private static final ClusterPolicy MANAGED = ClusterPolicy.NONE.with(
@@ -67,7 +69,7 @@ class ModeTransitionsTest {
         down.startAgent();
         for (TestNode standby : List.of(up, down)) {
             standby.awaitValue(SLOTS, "other");
-            standby.awaitValue(SETTINGS, "on 1min");
+            standby.awaitValue(SETTINGS, "");
         }
         assertThat(primary.server.query(SLOTS)).isEqualTo("barman,other,repmgr_slot_2,repmgr_slot_3");
 
@@ -165,10 +167,10 @@ class ModeTransitionsTest {
 
     private void awaitManaged() {
         primary.awaitValue(SLOTS, "barman,other,repmgr_slot_2,repmgr_slot_3");
-        primary.awaitValue(SETTINGS, "off 1min");
+        primary.awaitValue(SETTINGS, "off");
         for (TestNode standby : List.of(up, down)) {
             standby.awaitValue(SLOTS, "barman,other");
-            standby.awaitValue(SETTINGS, "off 3s");
+            standby.awaitValue(SETTINGS, "off 3000");
             standby.awaitValue("SELECT slot_name FROM pg_stat_wal_receiver", "repmgr_slot_" + standby.id);
         }
     }
