@@ -154,8 +154,7 @@ final class Agent implements AutoCloseable {
                         .orElse(PolicyOverrides.NONE));
         this.server = probes.server();
         this.observer = server.observer();
-        this.session =
-                new KeptSession(() -> server.postgres().connect(config.timing().hang()));
+        this.session = new KeptSession(server::connect);
         this.slots = new ReplicationSlots(server, session);
         this.readiness = new ReadinessProbe(server, session);
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
@@ -176,7 +175,7 @@ final class Agent implements AutoCloseable {
                 leases,
                 new DecisionListener(decisions, leases, pgBouncer, wakeUp, threads.scheduler(), fitness, boot),
                 clock);
-        this.standbyCluster = new StandbyCluster(server, decisions, kafka.events(), this::describe);
+        this.standbyCluster = new StandbyCluster(server, kafka.events(), this::describe);
         this.parameters = new ParameterSync(server, decisions, kafka.events(), readiness, this::publishAndDescribe);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,

@@ -40,9 +40,7 @@ public final class ArchiveReader {
     private static String restoreCommand(ServerContext server, Connection connection) throws SQLException {
         String configured = SettingOverrideRules.unfiltered(Sql.setting(connection, "restore_command"));
         return configured.isBlank()
-                ? server.config()
-                        .server()
-                        .replication()
+                ? server.replication()
                         .cloning()
                         .backups()
                         .map(backups -> BackupTool.of(backups)

@@ -181,8 +181,7 @@ final class Detachment {
         StartRight right = waiting ? right() : StartRight.STANDBY;
         if (right == StartRight.WRITABLE) {
             LOG.info("All other servers are standbys; promoting the detached server");
-            try (Connection connection =
-                    server.postgres().connect(server.config().timing().hang())) {
+            try (Connection connection = server.connect()) {
                 server.postgres().promote(connection);
             }
         }
@@ -193,8 +192,7 @@ final class Detachment {
 
     /// Uses the stored view if the decision log has been lost.
     private StartRight right() {
-        ClusterView view =
-                cluster.decisions().log().latestView(cluster.leases().facts().view());
+        ClusterView view = cluster.log().latestView(cluster.leases().facts().view());
         Assignment assignment =
                 new Assignment(NodeMode.DETACHED, view, server.config().node().id());
         return server.directory()

@@ -158,7 +158,7 @@ public final class MoveLoop {
             cluster.leases().applyGuardFence();
             // A log that is still being read may show a policy that has long been replaced.
             boolean caughtUp = cluster.decisions().isCaughtUp();
-            DecisionLog log = cluster.decisions().log();
+            DecisionLog log = cluster.log();
             Assignment assignment = server.assignments().forMove(log, caughtUp);
             MoveSituation situation = situation(log, caughtUp, assignment);
             Move move = Reconciler.next(situation);
@@ -183,16 +183,15 @@ public final class MoveLoop {
             if (move instanceof Move.Stay || move instanceof Move.Adopt) {
                 adoption.enforce(server.observer().last());
             }
-            trackRecovery(cluster.decisions().log());
+            trackRecovery(cluster.log());
             if (move instanceof Move.Stay || move instanceof Move.Refuse) {
                 session.maintain(server.observer().last());
                 archive.maintain(server.observer().last(), session::borrow);
-                lineage.update(cluster.decisions().log(), server.observer().last());
+                lineage.update(cluster.log(), server.observer().last());
                 return isIdle(assignment, server.observer().last()) ? IDLE_POLL_MILLIS : POLL_MILLIS;
             }
             long now = System.nanoTime();
-            long wait =
-                    backoff.waitMillis(move, cluster.decisions().log().view().version(), now);
+            long wait = backoff.waitMillis(move, cluster.view().version(), now);
             return wait > 0 ? Math.min(wait, POLL_MILLIS) : after(move, execute(move, scope));
         } catch (StateFileException e) {
             throw e;
@@ -261,7 +260,7 @@ public final class MoveLoop {
                         caughtUp,
                         server.state().isRebuildIncomplete(),
                         elections.answered(),
-                        server.config().server().replication().cloneAllowed(),
+                        server.replication().cloneAllowed(),
                         fencing.millisSinceFence(),
                         observation.state() == ServerState.NO_DATA
                                 ? server.state().cloned()

@@ -54,7 +54,7 @@ public final class ShutdownHandover {
         Stage before = null;
         long since = 0;
         while (!Thread.currentThread().isInterrupted()) {
-            DecisionLog log = cluster.decisions().log();
+            DecisionLog log = cluster.log();
             LeaseClock lease = cluster.leases().lease();
             long now = cluster.leases().now();
             Stage stage = new Stage(log.view().phase(), lease.begun());

@@ -12,7 +12,6 @@ import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -43,7 +42,6 @@ public final class StandbyCluster {
         """;
 
     private final ServerContext server;
-    private final DecisionLogState decisions;
     private final AppliedSettings applied;
     private final Runnable onChange;
     private final Map<Conninfo, RemoteSession> sessions = new HashMap<>();
@@ -51,10 +49,9 @@ public final class StandbyCluster {
     private long checkedAt = System.nanoTime() - INTERVAL_NANOS;
     private long leaderSeenAt = System.nanoTime();
 
-    public StandbyCluster(ServerContext server, DecisionLogState decisions, Events events, Runnable onChange) {
+    public StandbyCluster(ServerContext server, Events events, Runnable onChange) {
         this.applied = new AppliedSettings(server, events, "source-settings");
         this.server = server;
-        this.decisions = decisions;
         this.onChange = onChange;
     }
 
@@ -152,7 +149,7 @@ public final class StandbyCluster {
     }
 
     private void apply(AgentConfig.ExternalSource source, Optional<Conninfo> leader) throws SQLException, IOException {
-        ReplicationSettings replication = new ReplicationSettings(server.config(), decisions.log()::view);
+        ReplicationSettings replication = server.streaming();
         Optional<Conninfo> upstream = leader.map(address ->
                         replication.forStreaming(server.config().node().at(address)))
                 .or(() -> source.primary().map(primary -> {

@@ -39,7 +39,7 @@ final class ViewAdoption {
     /// Updates the lease first. A heartbeat must not name a view until grants are requested from its voters (rule
     /// M1) and commits wait for its standbys (rule F5). Until then, heartbeats name the older version.
     MoveResult adopt(Move.Adopt adopt) {
-        DecisionLog log = cluster.decisions().log();
+        DecisionLog log = cluster.log();
         if (log.view().version() != adopt.view()) {
             return MoveResult.PREEMPTED;
         }
@@ -67,7 +67,7 @@ final class ViewAdoption {
     /// Reverts and reports a manual change of `synchronous_standby_names` on the primary. The server is queried only
     /// after it has reloaded its configuration.
     void enforce(Observation observation) {
-        DecisionLog log = cluster.decisions().log();
+        DecisionLog log = cluster.log();
         ServerStatus status = observation.status();
         if (status == null
                 || status.generation().equals(checkedGeneration)

@@ -74,7 +74,7 @@ public final class ElectionResponder {
                     return new MoveResult.Retry(Math.clamp(
                             Math.abs(cluster.leases()
                                             .rules()
-                                            .under(cluster.decisions().log().view())
+                                            .under(cluster.view())
                                             .grantDuration()
                                     - ago),
                             1,
@@ -107,8 +107,7 @@ public final class ElectionResponder {
     /// The node may have accepted a provisional view since it read the freeze (rule T1).
     private FreezeReply reply(Decision.Freeze election, @Nullable Long receivedMillisAgo) {
         return cluster.leases()
-                .exclusively(() -> cluster.decisions()
-                                .log()
+                .exclusively(() -> cluster.log()
                                 .orders()
                                 .openElection()
                                 .map(Decision.Freeze::term)
@@ -165,7 +164,7 @@ public final class ElectionResponder {
     /// Returns how long ago the WAL receiver got data from the view's primary (rule F3), or null if there is no
     /// receiver or it has a different upstream.
     private @Nullable Long receivedMillisAgo(ServerStatus status) {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         ServerStatus.Receiver receiver = status.receiver();
         boolean fromPrimary =
                 UpstreamNode.nodeOf(receiver.primaryConninfo(), view).equals(view.primary());

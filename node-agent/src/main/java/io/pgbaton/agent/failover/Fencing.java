@@ -99,7 +99,7 @@ public final class Fencing {
 
     private Postgres.Outcome stopServer(Move.ShutdownMode how) {
         switch (how) {
-            case CLEAN -> stopForSwitchover(cluster.decisions().log());
+            case CLEAN -> stopForSwitchover(cluster.log());
             case FAST ->
                 server.postgres()
                         .stopFast(Duration.ofMillis(cluster.leases()
@@ -134,8 +134,7 @@ public final class Fencing {
 
     /// The failover service abandons a switchover that takes too long, and reports that nothing was stopped.
     private boolean isStillRequested(Move.Fence fence) {
-        return cluster.decisions()
-                .log()
+        return cluster.log()
                 .orders()
                 .pending(Decision.Fence.class)
                 .filter(request -> request.term().isAtLeast(fence.term()))

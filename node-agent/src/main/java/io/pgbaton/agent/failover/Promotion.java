@@ -153,7 +153,7 @@ public final class Promotion {
         }
 
         private long nextClaimDeadline() {
-            boolean provisional = cluster.decisions().log().view().policy().provisional() != null;
+            boolean provisional = cluster.view().policy().provisional() != null;
             return cluster.leases().now()
                     + (provisional
                             ? CONSENT_TIMEOUT_MILLIS
@@ -163,8 +163,7 @@ public final class Promotion {
         private PromotionStep.Snapshot snapshot() {
             LeaseState leases = cluster.leases();
             long now = leases.now();
-            return new PromotionStep.Snapshot(
-                    cluster.decisions().log(), cluster.durable().current(), leases.lease(), now);
+            return new PromotionStep.Snapshot(cluster.log(), cluster.durable().current(), leases.lease(), now);
         }
 
         private Optional<MoveResult> end(PromotionStep step) throws IOException {
@@ -196,8 +195,7 @@ public final class Promotion {
                 case PromotionStep.Arm _ -> arm();
                 case PromotionStep.RunHook _ -> {
                     Pause.millis(5);
-                    progress = progress.withHook(
-                            hook.poll(cluster.decisions().log().view()));
+                    progress = progress.withHook(hook.poll(cluster.view()));
                 }
                 case PromotionStep.Call _ -> {
                     calledAtNanos = System.nanoTime();
@@ -254,7 +252,7 @@ public final class Promotion {
         }
 
         private void accept() throws SQLException, IOException {
-            ClusterView view = cluster.decisions().log().view();
+            ClusterView view = cluster.view();
             prepareOnce(view);
             if (progress.writable()) {
                 // The keeper needs the view of the new term before the lease file names it.
@@ -270,7 +268,7 @@ public final class Promotion {
         }
 
         private void arm() throws SQLException, IOException {
-            prepareOnce(cluster.decisions().log().view());
+            prepareOnce(cluster.view());
             boolean alreadyPrimary = progress.writable();
             if (!alreadyPrimary) {
                 lineage.recordAttempt(

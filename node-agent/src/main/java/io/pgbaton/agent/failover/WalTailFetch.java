@@ -74,12 +74,12 @@ public final class WalTailFetch {
             Term term,
             Decision.Tail tail,
             FreezeAnswer.Position position) {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         try (WorkMeter meter = server.observer().progress().begin(WorkProgress.Activity.WAL_TAIL)) {
             return new WalTailFetch(server.config().local(), cluster.peers(), server.directory(), view)
                     .fetch(tail, position, (done, total) -> {
                         meter.advance(done, total);
-                        return !cluster.decisions().log().supersedes(term);
+                        return !cluster.log().supersedes(term);
                     });
         }
     }

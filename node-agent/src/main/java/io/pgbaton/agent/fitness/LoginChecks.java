@@ -120,11 +120,7 @@ final class LoginChecks {
     private Optional<Defect> logIn(Conninfo peer, boolean thorough) {
         String kind = "replication connections";
         try {
-            sessions.openReplication(
-                            peer.with(
-                                    "user",
-                                    server.config().server().replication().user()),
-                            TIMEOUT)
+            sessions.openReplication(peer.with("user", server.replication().user()), TIMEOUT)
                     .close();
             kind = "the agent's connections";
             if (thorough) {

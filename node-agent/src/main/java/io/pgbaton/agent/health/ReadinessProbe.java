@@ -75,7 +75,7 @@ public final class ReadinessProbe {
                 archiveReady,
                 server.directory().walBytesFree(),
                 server.directory().volumes(server.state().path()),
-                server.config().server().replication().slots(),
+                server.replication().slots(),
                 LogicalSlotCopies.patterns(server),
                 temporaryOptions(connection),
                 server.observer().last().runsAs(Role.PRIMARY) ? unlogged.count() : 0,

@@ -33,6 +33,10 @@ public final class Assignments {
         return of(decisions.log(), caughtUp, () -> patroniRuns);
     }
 
+    ClusterView latestView() {
+        return decisions.log().view();
+    }
+
     /// Returns the assignment for a move. Only this searches the host's processes for Patroni.
     public Assignment forMove(DecisionLog log, boolean caughtUp) {
         return of(log, caughtUp, () -> {

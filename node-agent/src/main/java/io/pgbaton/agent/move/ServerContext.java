@@ -6,12 +6,16 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.Observer;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.postgres.DataDirectory;
+import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
+import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -26,6 +30,24 @@ public record ServerContext(
 
     public AgentConfig.Timeouts timeouts() {
         return config.timing().timeouts();
+    }
+
+    public AgentConfig.Replication replication() {
+        return config.server().replication();
+    }
+
+    /// Returns the connection strings and settings for streaming from another node.
+    public ReplicationSettings streaming() {
+        return new ReplicationSettings(config, assignments::latestView);
+    }
+
+    public InheritedSettings files() {
+        return new InheritedSettings(config, directory, LocalPostgres.programs(config));
+    }
+
+    /// Opens a session on which each operation may take as long as the hang timeout.
+    public Connection connect() throws SQLException {
+        return postgres.connect(config.timing().hang());
     }
 
     /// Whether the server is in a deliberate point-in-time recovery (rule C1).
@@ -61,7 +83,7 @@ public record ServerContext(
         if (!outcome.done()) {
             throw new IOException(outcome.message());
         }
-        postgres.connect(config.timing().hang()).close();
+        connect().close();
     }
 
     /// Returns a one-line description of an exception for operators.

@@ -39,8 +39,7 @@ final class LiveParameterCheck {
 
     static Optional<String> rejection(ServerContext server, List<ClusterParameters.Difference> changes)
             throws SQLException {
-        try (Connection connection =
-                server.postgres().connect(server.config().timing().hang())) {
+        try (Connection connection = server.connect()) {
             for (ClusterParameters.Difference change :
                     changes.stream().filter(each -> each.to() != null).toList()) {
                 Optional<String> problem =

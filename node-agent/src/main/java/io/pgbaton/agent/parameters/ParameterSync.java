@@ -3,7 +3,6 @@ package io.pgbaton.agent.parameters;
 import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.report.Events;
@@ -138,8 +137,7 @@ public final class ParameterSync {
             throws IOException, SQLException {
         for (ClusterParameters.Difference change : changes) {
             if (change.to() == null && pending.contains(change.name())) {
-                try (Connection connection =
-                        server.postgres().connect(server.config().timing().hang())) {
+                try (Connection connection = server.connect()) {
                     String active = Sql.setting(connection, change.name());
                     if (!active.equals(change.from())) {
                         server.directory().autoConf().set(Map.of(change.name(), active));
@@ -168,8 +166,7 @@ public final class ParameterSync {
 
     /// Compares the configured with the active value of each pending limit.
     private List<Integer> limitChanges(ServerVitals active) {
-        InheritedSettings files =
-                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+        InheritedSettings files = server.files();
         return StandbyMinimums.namesNotIn(server.config().server().ctlOptions()).stream()
                 .filter(active.pendingRestart()::contains)
                 .map(name -> Long.compare(

@@ -7,7 +7,6 @@ import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.AutoConf;
 import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.RemoteSession;
 import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -131,8 +130,7 @@ public final class PatroniHandover {
         AutoConf own = server.directory().autoConf();
         Map<String, String> moved = new TreeMap<>();
         PATRONI_SETTINGS.forEach(name -> own.get(name).ifPresent(value -> moved.put(name, value)));
-        InheritedSettings files =
-                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+        InheritedSettings files = server.files();
         Path file = server.directory()
                 .path()
                 .resolve(files.configured("config_file"))

@@ -69,7 +69,7 @@ public final class ProvisionalPrimary {
     }
 
     private void distribute() {
-        ClusterView known = cluster.decisions().log().view();
+        ClusterView known = cluster.view();
         LeaseClock lease = cluster.leases().lease();
         if (known.policy().provisional() == null
                 || !known.isPrimary(exchange.self())

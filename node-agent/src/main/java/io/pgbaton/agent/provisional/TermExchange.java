@@ -71,7 +71,7 @@ public record TermExchange(ServerContext server, ClusterContext cluster) {
 
     /// Returns the latest view that this node has read, stored or accepted.
     ClusterView known() {
-        return cluster.decisions().log().latestView(cluster.leases().facts().view());
+        return cluster.log().latestView(cluster.leases().facts().view());
     }
 
     /// A binding consent is on disk when this returns, and counts as a grant to the view's primary.
@@ -107,8 +107,7 @@ public record TermExchange(ServerContext server, ClusterContext cluster) {
                     view.phase() instanceof Phase.Steady ? "is" : "is about to become",
                     view.term());
         }
-        if (!cluster.decisions().log().view().term().equals(view.term())
-                || !cluster.decisions().log().view().isPrimary(primary)) {
+        if (!cluster.view().term().equals(view.term()) || !cluster.view().isPrimary(primary)) {
             return Optional.of("it is reading a newer view");
         }
         cluster.leases().facts().storeView(cluster.decisions());

@@ -68,7 +68,7 @@ final class CloneCheck {
                 ResultSet row = statement.executeQuery("IDENTIFY_SYSTEM")) {
             row.next();
             SystemId found = new SystemId(row.getString("systemid"));
-            SystemId expected = cluster.decisions().log().view().reign().systemId();
+            SystemId expected = cluster.view().reign().systemId();
             if (expected != null && !expected.equals(found)) {
                 return Optional.of("the server at " + source.host() + " port " + source.port()
                         + " has system identifier " + found + ", but the cluster has " + expected

@@ -5,9 +5,7 @@ import io.pgbaton.agent.decide.CopyRules;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.Sql;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.DecisionLogState;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
@@ -34,11 +32,11 @@ final class CopySource {
     private @Nullable Role role;
 
     CopySource(ServerContext server, DecisionLogState decisions, NodeId node) throws IOException {
-        ClusterView view = decisions.log().view();
+
         this.sessions = Sessions.of(server.config());
         this.decisions = decisions;
         this.node = node;
-        this.conninfo = new ReplicationSettings(server.config(), () -> view).conninfoOf(view, node);
+        this.conninfo = server.streaming().conninfoOf(decisions.log().view(), node);
     }
 
     Conninfo conninfo() {

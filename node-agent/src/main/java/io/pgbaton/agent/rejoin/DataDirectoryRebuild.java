@@ -36,7 +36,6 @@ final class DataDirectoryRebuild {
     private static final Duration BACKUP_IDLE_TIMEOUT = Duration.ofHours(2);
 
     private final ServerContext server;
-    private final ReplicationSettings replicationSettings;
     private final LineageTracker lineage;
     private final Cloner copier;
     private final PreservedFiles preservedFiles;
@@ -44,14 +43,8 @@ final class DataDirectoryRebuild {
     private final RejoinAttempts attempts;
     private final RejoinReport report;
 
-    DataDirectoryRebuild(
-            ServerContext server,
-            ReplicationSettings replicationSettings,
-            LineageTracker lineage,
-            RejoinAttempts attempts,
-            RejoinReport report) {
+    DataDirectoryRebuild(ServerContext server, LineageTracker lineage, RejoinAttempts attempts, RejoinReport report) {
         this.server = server;
-        this.replicationSettings = replicationSettings;
         this.lineage = lineage;
         this.copier = cloner(server, () -> false);
         this.preservedFiles =
@@ -81,7 +74,7 @@ final class DataDirectoryRebuild {
             switch (result.effect()) {
                 case REWOUND -> {
                     preservedFiles.restoreInto(server.directory().path());
-                    prepare(replicationSettings.toFollow(source));
+                    prepare(server.streaming().toFollow(source));
                     preservedFiles.discard();
                 }
                 case POSTPONED -> {
@@ -129,7 +122,7 @@ final class DataDirectoryRebuild {
     /// A restore from a backup repository does not depend on `source`, so it continues through a failover.
     Postgres.Outcome backup(CopySource source, CloneOptions options, Rebuild purpose) throws IOException, SQLException {
         CloneOptions.Tool tool = Objects.requireNonNullElse(
-                options.tool(), server.config().server().replication().cloning().tool());
+                options.tool(), server.replication().cloning().tool());
         boolean readsSource = tool == CloneOptions.Tool.PG_BASEBACKUP || tool == CloneOptions.Tool.COMMAND;
         return backup(
                 source.conninfo(),
@@ -140,9 +133,9 @@ final class DataDirectoryRebuild {
 
     private Postgres.Outcome backup(Conninfo source, CloneOptions options, Rebuild purpose, Cloner cloner)
             throws IOException, SQLException {
-        if (server.config().server().replication().slots()) {
+        if (server.replication().slots()) {
             // Create the slot before the copy starts. An existing slot may have lost its WAL.
-            upstreams.createSlot(source, replicationSettings.slot());
+            upstreams.createSlot(source, server.streaming().slot());
         }
         boolean wasIntact = !preservedFiles.areSaved();
         preservedFiles.save();
@@ -152,7 +145,7 @@ final class DataDirectoryRebuild {
         return whileMarked(CloneMarker.format(options), purpose, source, () -> {
             Postgres.Outcome copied = cloner.run(
                     new Cloner.Request(
-                            new Cloner.Source(source, replicationSettings.forBackup(source)),
+                            new Cloner.Source(source, server.streaming().forBackup(source)),
                             options,
                             preservedFiles,
                             progress::reached),
@@ -160,7 +153,7 @@ final class DataDirectoryRebuild {
             if (copied.done()) {
                 attempts.cloned(before);
                 ensureSlot(source);
-                prepare(replicationSettings.toFollow(source));
+                prepare(server.streaming().toFollow(source));
                 if (!hasPreservedFiles) {
                     server.postgres().configure(ReplicationSettings.undelayed());
                 }
@@ -178,11 +171,11 @@ final class DataDirectoryRebuild {
 
     /// Recreates the slot if needed. A long copy may have produced more WAL than a slot is allowed to retain.
     private void ensureSlot(Conninfo source) {
-        if (!server.config().server().replication().slots()) {
+        if (!server.replication().slots()) {
             return;
         }
         try {
-            upstreams.createSlot(source, replicationSettings.slot());
+            upstreams.createSlot(source, server.streaming().slot());
         } catch (SQLException e) {
             LOG.warn("Failed to check or recreate the replication slot: {}", ServerContext.oneLine(e));
         }
@@ -205,8 +198,8 @@ final class DataDirectoryRebuild {
     Postgres.Outcome backup(CopySource source, Rebuild purpose) throws IOException, SQLException {
         CloneOptions requested = CloneMarker.parse(server.state().rebuildMethod());
         Postgres.Outcome copied = backup(source, requested, purpose);
-        boolean canFallBack = requested.tool() == null
-                && server.config().server().replication().cloning().tool() != CloneOptions.Tool.PG_BASEBACKUP;
+        boolean canFallBack =
+                requested.tool() == null && server.replication().cloning().tool() != CloneOptions.Tool.PG_BASEBACKUP;
         if (copied.done() || !canFallBack) {
             return copied;
         }
@@ -247,7 +240,7 @@ final class DataDirectoryRebuild {
                         server.config().timing().lease().toMillis(),
                         false));
         server.postgres().configure(following);
-        if (server.config().server().replication().applyDelay().isPresent()) {
+        if (server.replication().applyDelay().isPresent()) {
             server.postgres().configure(ReplicationSettings.undelayed());
         }
     }

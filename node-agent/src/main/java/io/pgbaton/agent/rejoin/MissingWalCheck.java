@@ -17,7 +17,6 @@ import io.pgbaton.agent.postgres.wal.StartupProcess;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalAvailability;
 import io.pgbaton.agent.postgres.wal.WalFiles;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -36,17 +35,15 @@ import org.jspecify.annotations.Nullable;
 final class MissingWalCheck {
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReplicationSettings replicationSettings;
     private final WalAvailability walAvailability;
     private final StartupProcess startup;
     private final InheritedSettings files;
     private WalAvailability.@Nullable Position awaitedWal;
     private long awaitedSince;
 
-    MissingWalCheck(ServerContext server, ClusterContext cluster, ReplicationSettings replicationSettings) {
+    MissingWalCheck(ServerContext server, ClusterContext cluster) {
         this.server = server;
         this.cluster = cluster;
-        this.replicationSettings = replicationSettings;
         this.walAvailability = new WalAvailability(Sessions.of(server.config()));
         PostgresPrograms programs = LocalPostgres.programs(server.config());
         this.startup = new StartupProcess(server.directory(), programs);
@@ -88,7 +85,7 @@ final class MissingWalCheck {
     Optional<StandbyDiagnosis> missingWalAtStartup(NodeId upstream, boolean mayStream, MoveScope scope)
             throws SQLException, IOException {
         Optional<Lsn> from = startup.neededPosition();
-        Conninfo address = replicationSettings.forStreaming(conninfo(upstream));
+        Conninfo address = server.streaming().forStreaming(conninfo(upstream));
         Optional<TimelineHistory> history = scope.call(() -> new UpstreamQuery(Sessions.of(server.config()))
                 .identify(address)
                 .history());
@@ -123,7 +120,7 @@ final class MissingWalCheck {
 
     private Optional<StandbyDiagnosis> missingWal(NodeId upstream, WalAvailability.Position need, MoveScope scope)
             throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         Optional<String> whyUnavailable = whyUnavailable(upstream, need, scope);
         if (whyUnavailable.isEmpty()) {
             return Optional.empty();
@@ -140,7 +137,7 @@ final class MissingWalCheck {
     /// Also returns empty if `scope` is canceled.
     private Optional<String> whyUnavailable(NodeId node, WalAvailability.Position need, MoveScope scope)
             throws SQLException, IOException {
-        Conninfo streaming = replicationSettings.forBackup(conninfo(node));
+        Conninfo streaming = server.streaming().forBackup(conninfo(node));
         return scope.call(() -> walAvailability.unavailableReason(streaming, need))
                 .flatMap(whyUnavailable -> whyUnavailable);
     }
@@ -170,8 +167,7 @@ final class MissingWalCheck {
     }
 
     private boolean queryBoolean(String sql) {
-        try (Connection connection =
-                        server.postgres().connect(server.config().timing().hang());
+        try (Connection connection = server.connect();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {
             return row.next() && row.getBoolean(1);
@@ -182,6 +178,6 @@ final class MissingWalCheck {
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
+        return server.streaming().conninfoOf(cluster.view(), node);
     }
 }

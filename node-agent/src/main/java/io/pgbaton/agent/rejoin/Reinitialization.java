@@ -9,7 +9,6 @@ import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
@@ -35,7 +34,8 @@ record Reinitialization(
         try {
             Postgres.Outcome outcome = replaceData(command);
             if (outcome.done()) {
-                report.cloned("Reinitialized from " + view().nameOf(command.upstream()) + ": " + outcome.message());
+                report.cloned(
+                        "Reinitialized from " + cluster.view().nameOf(command.upstream()) + ": " + outcome.message());
             } else {
                 reportFailure(outcome.message());
             }
@@ -45,12 +45,13 @@ record Reinitialization(
     }
 
     private Postgres.Outcome replaceData(Decision.Clone command) throws SQLException, IOException {
-        ReplicationSettings settings = new ReplicationSettings(server.config(), this::view);
+        ReplicationSettings settings = server.streaming();
         CopySource probe = new CopySource(server, cluster.decisions(), command.upstream());
         Conninfo source = probe.conninfo();
         Optional<String> obstacle = objection(command, probe)
                 .or(() -> new CloneCheck(server, cluster, attempts).mismatch(settings.forStreaming(source)))
-                .or(() -> new CheckpointWait(server).primaryInRecovery(source, view().nameOf(command.upstream())));
+                .or(() -> new CheckpointWait(server)
+                        .primaryInRecovery(source, cluster.view().nameOf(command.upstream())));
         obstacle = obstacle.isPresent() ? obstacle : rebuild.obstacle(source);
         if (obstacle.isPresent()) {
             return Postgres.Outcome.failed(obstacle.get());
@@ -79,7 +80,7 @@ record Reinitialization(
 
     private Optional<String> objection(Decision.Clone command, CopySource probe) {
         boolean writable = server.observer().last().runsAs(Role.PRIMARY);
-        return CopyRules.objection(cluster.decisions().log(), command, probe::runsAs)
+        return CopyRules.objection(cluster.log(), command, probe::runsAs)
                 .or(() -> Optional.of("this server accepts writes").filter(_ -> writable));
     }
 
@@ -91,9 +92,5 @@ record Reinitialization(
                         : ". Its data is unchanged; run `pgbaton node reinit` to try again");
         LOG.error("{}", message);
         cluster.events().emit(EventKind.STANDBY_CLONE, Events.Content.failed(message));
-    }
-
-    private ClusterView view() {
-        return cluster.decisions().log().view();
     }
 }

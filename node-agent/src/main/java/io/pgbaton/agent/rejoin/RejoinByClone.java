@@ -33,10 +33,10 @@ record RejoinByClone(
     /// Returns [MoveResult#DONE] once the new server streams.
     MoveResult run(String reason, StandbyDiagnosis diagnosis, RejoinProcedure.Attempt attempt)
             throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         CopySource source = new CopySource(server, cluster.decisions(), attempt.upstream());
         Conninfo upstream = source.conninfo();
-        Optional<String> obstacle = clones.mismatch(steps.replicationSettings().forStreaming(upstream));
+        Optional<String> obstacle = clones.mismatch(server.streaming().forStreaming(upstream));
         if (obstacle.isEmpty() && view.isPrimary(attempt.upstream())) {
             obstacle = new CheckpointWait(server).primaryInRecovery(upstream, view.nameOf(attempt.upstream()));
         }
@@ -81,8 +81,7 @@ record RejoinByClone(
 
     /// Marks a pending clone request as done. A previous agent process may have started that clone.
     private void markCloneRequestDone() throws IOException {
-        RequestId request = cluster.decisions()
-                .log()
+        RequestId request = cluster.log()
                 .orders()
                 .pending(Decision.Clone.class)
                 .map(Decision.Clone::request)

@@ -10,7 +10,6 @@ import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.ServerState;
@@ -35,7 +34,6 @@ final class RejoinProcedure {
 
     /// The collaborators of the procedure. `start` starts the server with a given upstream.
     record Steps(
-            ReplicationSettings replicationSettings,
             TimelineComparison timelines,
             UpstreamAttachment attachment,
             MissingWalCheck wal,
@@ -186,7 +184,7 @@ final class RejoinProcedure {
     /// [StandbyMoves#follow]).
     private MoveResult followPrimaryFirst(NodeId primary, String reason, Attempt attempt)
             throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         Observation observation = server.observer().observe();
         if (observation.streams()
                 && StandbyMoves.upstreamOf(observation, view)
@@ -202,7 +200,7 @@ final class RejoinProcedure {
 
     private MoveResult rewound(StandbyDiagnosis.Diverged diagnosis, Attempt attempt) throws SQLException, IOException {
         TimelineComparison.Plan plan = attempt.plan().orElseThrow();
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         CopySource source = new CopySource(server, cluster.decisions(), plan.source());
         Optional<String> notReady = checkpoints
                 .sourceNotReady(
@@ -256,6 +254,6 @@ final class RejoinProcedure {
     }
 
     private String name(NodeId node) {
-        return cluster.decisions().log().view().nameOf(node);
+        return cluster.view().nameOf(node);
     }
 }

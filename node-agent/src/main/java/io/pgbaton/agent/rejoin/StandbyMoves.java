@@ -15,7 +15,6 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
@@ -34,7 +33,6 @@ public final class StandbyMoves {
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReplicationSettings replicationSettings;
     private final DataDirectoryRebuild rebuild;
     private final TimelineComparison timelines;
     private final UpstreamAttachment attachment;
@@ -49,25 +47,22 @@ public final class StandbyMoves {
     public StandbyMoves(ServerContext server, ClusterContext cluster, LineageTracker lineage) {
         this.server = server;
         this.cluster = cluster;
-        this.replicationSettings = new ReplicationSettings(
-                server.config(), () -> cluster.decisions().log().view());
         UpstreamQuery upstreams = new UpstreamQuery(Sessions.of(server.config()));
-        this.attempts = new RejoinAttempts(
-                server.state().path(), () -> cluster.decisions().log().view().term());
+        this.attempts =
+                new RejoinAttempts(server.state().path(), () -> cluster.view().term());
         this.report = new RejoinReport(
                 server.state().path(), attempts.tried().isRewound(), cluster.events(), new DiscardReport(server)::of);
-        this.rebuild = new DataDirectoryRebuild(server, replicationSettings, lineage, attempts, report);
-        this.starter = new StandbyStart(server, cluster, replicationSettings);
+        this.rebuild = new DataDirectoryRebuild(server, lineage, attempts, report);
+        this.starter = new StandbyStart(server, cluster);
         this.reinit = new Reinitialization(server, cluster, rebuild, attempts, report);
-        this.timelines = new TimelineComparison(server, cluster, replicationSettings, upstreams, lineage);
-        this.attachment = new UpstreamAttachment(server, cluster, replicationSettings, upstreams);
-        this.wal = new MissingWalCheck(server, cluster, replicationSettings);
+        this.timelines = new TimelineComparison(server, cluster, upstreams, lineage);
+        this.attachment = new UpstreamAttachment(server, cluster, upstreams);
+        this.wal = new MissingWalCheck(server, cluster);
         this.inspection = new StandbyInspection(server, wal, attempts);
         this.procedure = new RejoinProcedure(
                 server,
                 cluster,
-                new RejoinProcedure.Steps(
-                        replicationSettings, timelines, attachment, wal, inspection, rebuild, starter::run),
+                new RejoinProcedure.Steps(timelines, attachment, wal, inspection, rebuild, starter::run),
                 attempts,
                 report);
     }
@@ -76,7 +71,7 @@ public final class StandbyMoves {
     public void healthy() {
         attempts.succeeded();
         Observation observation = server.observer().last();
-        String standby = upstreamOf(observation, cluster.decisions().log().view())
+        String standby = upstreamOf(observation, cluster.view())
                 .map(upstream -> "Rejoined as a standby of " + name(upstream))
                 .orElse("Rejoined as a standby");
         report.healthy(observation.runsAs(Role.PRIMARY) ? "Promoted before the rejoin completed" : standby);
@@ -126,9 +121,8 @@ public final class StandbyMoves {
         if (unusable.isEmpty() || !(source instanceof Move.From(NodeId upstream))) {
             return started;
         }
-        boolean allowed = server.config().server().replication().cloneAllowed()
-                && cluster.decisions()
-                        .log()
+        boolean allowed = server.replication().cloneAllowed()
+                && cluster.log()
                         .orders()
                         .pending(Decision.Rejoin.class)
                         .map(order -> order.how().cloneAllowed())
@@ -142,7 +136,7 @@ public final class StandbyMoves {
 
     public MoveResult follow(Move.Follow move, MoveScope scope) {
         try {
-            ClusterView view = cluster.decisions().log().view();
+            ClusterView view = cluster.view();
             Observation observation = server.observer().last();
             if (observation.streams()
                     && upstreamOf(observation, view).equals(Optional.of(move.upstream()))
@@ -154,7 +148,7 @@ public final class StandbyMoves {
             if (plan.isEmpty()) {
                 return MoveResult.PREEMPTED;
             }
-            boolean allowed = server.config().server().replication().cloneAllowed();
+            boolean allowed = server.replication().cloneAllowed();
             Move.Rejoin rejoin = new Move.Rejoin(move.upstream(), allowed);
             if (!plan.get().isCompatible()) {
                 return procedure.rejoin(rejoin, scope);
@@ -190,7 +184,7 @@ public final class StandbyMoves {
                             + name(upstream));
         }
         try {
-            server.directory().autoConf().set(replicationSettings.toFollow(conninfo(upstream)));
+            server.directory().autoConf().set(server.streaming().toFollow(conninfo(upstream)));
             Postgres.Outcome reloaded = server.postgres().reload();
             return reloaded.done() ? MoveResult.DONE : MoveResult.failed(reloaded.message());
         } catch (IOException e) {
@@ -211,7 +205,7 @@ public final class StandbyMoves {
     }
 
     public MoveResult copy(Move.Clone move) {
-        new PasswordRotation(server, cluster.peers(), cluster.decisions().log().view()).catchUp();
+        new PasswordRotation(server, cluster.peers(), cluster.view()).catchUp();
         if (CloneOptions.replacesData(move.options())) {
             cluster.decisions().takeReinit().ifPresent(reinit::run);
             return MoveResult.DONE;
@@ -220,7 +214,7 @@ public final class StandbyMoves {
             CopySource source = new CopySource(server, cluster.decisions(), move.upstream());
             CloneCheck check = new CloneCheck(server, cluster, attempts);
             Optional<String> obstacle =
-                    check.backoff().or(() -> check.mismatch(replicationSettings.forStreaming(source.conninfo())));
+                    check.backoff().or(() -> check.mismatch(server.streaming().forStreaming(source.conninfo())));
             if (obstacle.isPresent()) {
                 return MoveResult.failed(obstacle.get());
             }
@@ -239,16 +233,16 @@ public final class StandbyMoves {
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
+        return server.streaming().conninfoOf(cluster.view(), node);
     }
 
     private String name(NodeId node) {
-        return cluster.decisions().log().view().nameOf(node);
+        return cluster.view().nameOf(node);
     }
 
     /// Returns the configured upstream, even if the server rejects the agent's connections.
     public Optional<NodeId> upstreamOf(Observation observation) {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         return rejectsAgent(observation)
                 ? server.directory()
                         .autoConf()

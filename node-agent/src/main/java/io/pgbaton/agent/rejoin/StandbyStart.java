@@ -29,15 +29,13 @@ final class StandbyStart {
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReplicationSettings replicationSettings;
     private boolean lastStartSucceeded;
     private Optional<String> lastError = Optional.empty();
     private int failures;
 
-    StandbyStart(ServerContext server, ClusterContext cluster, ReplicationSettings replicationSettings) {
+    StandbyStart(ServerContext server, ClusterContext cluster) {
         this.server = server;
         this.cluster = cluster;
-        this.replicationSettings = replicationSettings;
     }
 
     MoveResult run(Move.Source source) {
@@ -72,8 +70,7 @@ final class StandbyStart {
                 case Move.AsConfigured _ -> Map.of();
                 case Move.NoUpstream _ -> ReplicationSettings.withoutUpstream();
                 case Move.From(NodeId node) ->
-                    replicationSettings.toFollow(replicationSettings.conninfoOf(
-                            cluster.decisions().log().view(), node));
+                    server.streaming().toFollow(server.streaming().conninfoOf(cluster.view(), node));
             };
             Postgres.Outcome started = RequiredSettings.start(server, cluster, upstream, START_TIMEOUT);
             server.observer().observe();

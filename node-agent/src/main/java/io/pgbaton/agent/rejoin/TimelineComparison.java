@@ -11,7 +11,6 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.postgres.wal.WalComparison;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -26,20 +25,13 @@ final class TimelineComparison {
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReplicationSettings replicationSettings;
     private final UpstreamQuery upstreams;
     private final LineageTracker lineage;
     private final WalComparison walComparison;
 
-    TimelineComparison(
-            ServerContext server,
-            ClusterContext cluster,
-            ReplicationSettings replicationSettings,
-            UpstreamQuery upstreams,
-            LineageTracker lineage) {
+    TimelineComparison(ServerContext server, ClusterContext cluster, UpstreamQuery upstreams, LineageTracker lineage) {
         this.server = server;
         this.cluster = cluster;
-        this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
         this.lineage = lineage;
         this.walComparison = new WalComparison(Sessions.of(server.config()), server.directory());
@@ -90,7 +82,7 @@ final class TimelineComparison {
 
     /// Returns empty if `scope` was canceled before the primary responded.
     Optional<Plan> plan(Target target, MoveScope scope) throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         NodeId source = view.primary().orElse(target.upstream());
         Optional<UpstreamQuery.Identity> identity = identify(view, source, scope);
         if (identity.isEmpty()) {
@@ -136,7 +128,7 @@ final class TimelineComparison {
     /// Records that a rewind has put the data directory on `timeline` of the primary in `view`. The server may then
     /// stream after a restart, which it must do to become consistent.
     void recordRewind(ClusterView view, Timeline timeline) {
-        if (view.term().equals(cluster.decisions().log().view().term())) {
+        if (view.term().equals(cluster.view().term())) {
             lineage.recordCopy(view, timeline);
         }
     }
@@ -157,13 +149,12 @@ final class TimelineComparison {
 
     /// Whether the local timeline's number is ambiguous, so that the server must not stream unchecked (rule R4).
     boolean isInDoubt() {
-        return lineage.isInDoubt(
-                cluster.decisions().log().view(), server.directory().highestTimeline());
+        return lineage.isInDoubt(cluster.view(), server.directory().highestTimeline());
     }
 
     private Optional<UpstreamQuery.Identity> identify(ClusterView view, NodeId source, MoveScope scope)
             throws SQLException, IOException {
-        var address = replicationSettings.forStreaming(replicationSettings.conninfoOf(view, source));
+        var address = server.streaming().forStreaming(server.streaming().conninfoOf(view, source));
         return scope.call(() -> upstreams.identify(address));
     }
 
@@ -181,14 +172,14 @@ final class TimelineComparison {
     private Optional<Lineage.Comparison> relation(
             Target target, FreezeAnswer.Position local, TimelineHistory remote, MoveScope scope)
             throws SQLException, IOException {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         lineage.settle(local.timeline());
         TimelineHistory localHistory = server.directory().history(local.timeline());
         Lineage.Comparison relation = lineage.compare(view, localHistory, remote, target.trusting());
         if (!(relation instanceof Lineage.Comparison.Undetermined undetermined)) {
             return Optional.of(relation);
         }
-        var source = replicationSettings.conninfoOf(view, view.primary().orElse(target.upstream()));
+        var source = server.streaming().conninfoOf(view, view.primary().orElse(target.upstream()));
         Lsn end = new LocalWalEnd(server).read(local, local.furthest());
         return scope.call(() -> walComparison.matches(source, remote, local.timeline(), end))
                 .map(same -> undetermined.resolve(same.orElse(!undetermined.unexplained())));

@@ -13,7 +13,6 @@ import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.wal.AbandonedWal;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
@@ -40,28 +39,23 @@ final class UpstreamAttachment {
 
     private final ServerContext server;
     private final ClusterContext cluster;
-    private final ReplicationSettings replicationSettings;
     private final UpstreamQuery upstreams;
 
-    UpstreamAttachment(
-            ServerContext server,
-            ClusterContext cluster,
-            ReplicationSettings replicationSettings,
-            UpstreamQuery upstreams) {
+    UpstreamAttachment(ServerContext server, ClusterContext cluster, UpstreamQuery upstreams) {
         this.server = server;
         this.cluster = cluster;
-        this.replicationSettings = replicationSettings;
         this.upstreams = upstreams;
     }
 
     MoveResult attach(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(plan.upstream());
-        if (server.config().server().replication().slots()
-                && scope.call(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
+        if (server.replication().slots()
+                && scope.call(() -> upstreams.createSlot(
+                                upstream, server.streaming().slot()))
                         .isEmpty()) {
             return MoveResult.PREEMPTED;
         }
-        server.postgres().configure(replicationSettings.toFollow(upstream));
+        server.postgres().configure(server.streaming().toFollow(upstream));
         Optional<Timeline> timeline =
                 plan.isDirect() ? Optional.of(plan.positions().timeline()) : Optional.empty();
         Optional<AbandonedWal> partial = plan.positions()
@@ -98,12 +92,13 @@ final class UpstreamAttachment {
     /// Like [#attach], for a server that does not accept connections yet. Writes the configuration file directly.
     MoveResult attachAtStart(NodeId node, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(node);
-        if (server.config().server().replication().slots()
-                && scope.call(() -> upstreams.createSlot(upstream, replicationSettings.slot()))
+        if (server.replication().slots()
+                && scope.call(() -> upstreams.createSlot(
+                                upstream, server.streaming().slot()))
                         .isEmpty()) {
             return MoveResult.PREEMPTED;
         }
-        server.directory().autoConf().set(replicationSettings.toFollow(upstream));
+        server.directory().autoConf().set(server.streaming().toFollow(upstream));
         Postgres.Outcome read = server.postgres().reload();
         return read.done()
                 ? awaitStreaming(
@@ -132,7 +127,7 @@ final class UpstreamAttachment {
                 return MoveResult.failed("PostgreSQL stopped before it started streaming");
             }
             if (ended) {
-                return adopt(cluster.decisions().log().view());
+                return adopt(cluster.view());
             }
             if (last.state() == ServerState.STARTING) {
                 return MoveResult.RECOVERING;
@@ -170,13 +165,13 @@ final class UpstreamAttachment {
     }
 
     private Conninfo conninfo(NodeId node) throws IOException {
-        return replicationSettings.conninfoOf(cluster.decisions().log().view(), node);
+        return server.streaming().conninfoOf(cluster.view(), node);
     }
 
     /// The event is a failover follow only if the node was a member before the failover. `previousTerm` is the term
     /// it had adopted until then.
     void emitFollowEvent(NodeId upstream, Term previousTerm) {
-        ClusterView view = cluster.decisions().log().view();
+        ClusterView view = cluster.view();
         boolean failedOver = view.policy()
                 .failedOver()
                 .filter(last -> last.term().equals(view.term()))

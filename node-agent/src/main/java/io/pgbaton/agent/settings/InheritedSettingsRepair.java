@@ -2,7 +2,6 @@ package io.pgbaton.agent.settings;
 
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.postgres.SettingOverrideRules;
@@ -35,8 +34,7 @@ final class InheritedSettingsRepair {
     InheritedSettingsRepair(ServerContext server, Events events) {
         this.server = server;
         this.events = events;
-        this.inherited =
-                new InheritedSettings(server.config(), server.directory(), LocalPostgres.programs(server.config()));
+        this.inherited = server.files();
     }
 
     /// Returns why the server must not be started, or empty if its configuration is correct.

@@ -59,9 +59,7 @@ public final class RequiredSettings {
         this.applied = new AppliedSettings(server, events, RECORD);
         this.inherited = new InheritedSettingsRepair(server, events);
         this.marker = new ClusterMarker(server, events);
-        this.refresh = new UpstreamSettingsRefresh(
-                server,
-                new ReplicationSettings(server.config(), () -> decisions.log().view()));
+        this.refresh = new UpstreamSettingsRefresh(server);
         this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
 
@@ -83,7 +81,7 @@ public final class RequiredSettings {
         } catch (IOException | SQLException e) {
             return Postgres.Outcome.failed(ServerContext.oneLine(e));
         }
-        return new ManagedParameters(server, cluster.decisions().log().view()).start(cluster.events(), timeout);
+        return new ManagedParameters(server, cluster.view()).start(cluster.events(), timeout);
     }
 
     /// Removes the agent's values from a server that is being detached, whether it runs or not.
@@ -117,7 +115,7 @@ public final class RequiredSettings {
     }
 
     private void apply(Assignment assignment, Role role, boolean streams) throws IOException, SQLException {
-        AgentConfig.Replication replication = server.config().server().replication();
+        AgentConfig.Replication replication = server.replication();
         Map<String, String> found = server.directory().autoConf().values();
         boolean usesSlot = replication.slots()
                 && (SlotPlan.nameFor(assignment.self()).equals(found.get(SettingPlan.SLOT_NAME))

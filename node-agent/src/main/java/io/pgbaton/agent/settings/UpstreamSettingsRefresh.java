@@ -42,9 +42,9 @@ final class UpstreamSettingsRefresh {
     private boolean compared;
     private @Nullable Long waitingSince;
 
-    UpstreamSettingsRefresh(ServerContext server, ReplicationSettings settings) {
+    UpstreamSettingsRefresh(ServerContext server) {
         this.server = server;
-        this.settings = settings;
+        this.settings = server.streaming();
         this.applied = new AutoConf(server.state().path().resolve("replication"));
     }
 
@@ -91,9 +91,7 @@ final class UpstreamSettingsRefresh {
                         .without("port")
                         .without("application_name")
                         .format());
-        current.put(
-                SettingPlan.APPLY_DELAY,
-                server.config().server().replication().applyDelay().orElse("0"));
+        current.put(SettingPlan.APPLY_DELAY, server.replication().applyDelay().orElse("0"));
         wanted.put(SettingPlan.APPLY_DELAY, current.get(SettingPlan.APPLY_DELAY));
         // Patroni's connection depends on its member slot and on a password file that only Patroni maintains.
         boolean fromPatroni = !server.config().server().patroniMembers().isEmpty()
@@ -105,7 +103,7 @@ final class UpstreamSettingsRefresh {
                                 .filter(before -> !before.equals(current.get(name)))
                                 .isEmpty());
         if (!wanted.isEmpty()) {
-            if (server.config().server().replication().slots()) {
+            if (server.replication().slots()) {
                 new UpstreamQuery(Sessions.of(server.config())).createSlot(upstream, settings.slot());
             }
             server.postgres().configure(wanted);

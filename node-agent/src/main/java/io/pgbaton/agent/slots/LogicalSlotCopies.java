@@ -16,7 +16,6 @@ import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.Sql;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.PostgresVersion;
@@ -65,7 +64,7 @@ public final class LogicalSlotCopies {
     public static List<String> patterns(ServerContext server) {
         PostgresVersion version = server.directory().version();
         return version.decodesOnStandby() && !version.synchronizesSlots()
-                ? server.config().server().replication().failoverSlots()
+                ? server.replication().failoverSlots()
                 : List.of();
     }
 
@@ -129,8 +128,7 @@ public final class LogicalSlotCopies {
         return primary.isPresent()
                         && assignment.isSteady()
                         && server.observer().last().streams()
-                ? Optional.of(new ReplicationSettings(server.config(), assignment::view)
-                        .conninfoOf(assignment.view(), primary.get()))
+                ? Optional.of(server.streaming().conninfoOf(assignment.view(), primary.get()))
                 : Optional.empty();
     }
 

@@ -60,7 +60,7 @@ public final class SynchronizedStandbySlots {
         boolean enabled = Sql.setting(connection, "sync_replication_slots").equals("on")
                 || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
         // Logical replication would wait forever for a slot that no standby uses.
-        List<String> wanted = server.config().server().replication().slots()
+        List<String> wanted = server.replication().slots()
                 ? SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled)
                 : current.stream().filter(slot -> !SlotPlan.isManaged(slot)).toList();
         if (wanted.equals(current)) {

@@ -77,7 +77,7 @@ final class WalRetention {
         Assignment assignment = server.assignment();
         ClusterView view = assignment.view();
         ServerStatus status = server.observer().last().status();
-        boolean permanent = server.config().server().replication().slots();
+        boolean permanent = server.replication().slots();
         boolean needed = assignment.hasPrimary()
                 && (status == null
                         ? session.isOpen()
