@@ -1,5 +1,6 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.concurrent.AgentThreads;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.concurrent.WakeUp;
@@ -41,7 +42,6 @@ import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.provisional.ProvisionalPrimary;
 import io.pgbaton.agent.provisional.TermExchange;
 import io.pgbaton.agent.report.ChildNodes;
-import io.pgbaton.agent.report.EventGate;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.GuardJournal;
 import io.pgbaton.agent.report.HeartbeatPublisher;
@@ -158,7 +158,7 @@ final class Agent implements AutoCloseable {
         this.slots = new ReplicationSlots(server, session);
         this.readiness = new ReadinessProbe(server, session);
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
-        this.tasks = new TaskSteps(server, decisions, session, peers, this::describe);
+        this.tasks = new TaskSteps(server, session, peers, this::describe);
         this.fitness = new FitnessWatch(server, decisions, session, readiness, peers, tasks, this::describe);
         this.pgBouncer = config.server()
                 .pooler()
@@ -176,7 +176,7 @@ final class Agent implements AutoCloseable {
                 new DecisionListener(decisions, leases, pgBouncer, wakeUp, threads.scheduler(), fitness, boot),
                 clock);
         this.standbyCluster = new StandbyCluster(server, kafka.events(), this::describe);
-        this.parameters = new ParameterSync(server, decisions, kafka.events(), readiness, this::publishAndDescribe);
+        this.parameters = new ParameterSync(server, kafka.events(), readiness, this::publishAndDescribe);
         HeartbeatDetails details = new HeartbeatDetails(
                 observer,
                 readiness,
@@ -202,7 +202,7 @@ final class Agent implements AutoCloseable {
                 cluster.events(),
                 probes.troubles(),
                 new ServerEvents.Sources(
-                        new EventGate(decisions, heartbeats.last().beat().boot()),
+                        () -> mayReport(boot),
                         ReportedState.storeIn(state.path()),
                         new GuardJournal(state.path(), () -> kafka.statistics().eventsWaiting() == 0),
                         () -> ChildNodes.members(decisions.log().view()),
@@ -280,8 +280,7 @@ final class Agent implements AutoCloseable {
         CatchUp catchUp = new CatchUp();
         jobs.every(500, "become the primary without the failover service", provisional::update);
         jobs.every(250, "prepare the cluster for this node's shutdown", shutdown::serveRequest);
-        jobs.every(500, "check whether this agent may take over", activeAgent::update)
-                .abandonedAtStop();
+        jobs.watch(500, "check whether this agent may take over", activeAgent::update);
         jobs.every(1_000, "restore the state directory", () -> state.repair(cluster.durable()::rewrite));
         jobs.every(leases.rules().heartbeat(), "record that this standby has caught up", () -> {
             if (catchUp.isComplete(heartbeats.last(), leases.facts().takeFreshPosition())) {
@@ -295,27 +294,19 @@ final class Agent implements AutoCloseable {
 
     private void scheduleServerJobs(Scheduler jobs) {
         slots.schedule(jobs);
-        jobs.every(5_000, "measure the server's readiness", readiness::measure).abandonedAtStop();
-        jobs.every(
-                        1_000,
-                        "check the logical subscribers",
-                        new SubscriberPositions(server, session, cluster.events())::check)
-                .abandonedAtStop();
+        jobs.watch(5_000, "measure the server's readiness", readiness::measure);
+        SubscriberPositions subscribers = new SubscriberPositions(server, session, cluster.events());
+        jobs.watch(1_000, "check the logical subscribers", subscribers::check);
         jobs.every(tasks::pollMillis, "update the cluster's parameters", parameters::update);
         jobs.every(tasks::pollMillis, "execute a step of an operation", tasks::update);
-        jobs.every(2_000, "inspect the server", fitness::update)
-                .abandonedAtStop()
-                .alsoOnSignal();
+        jobs.watch(2_000, "inspect the server", fitness::update).alsoOnSignal();
         if (!config.server().replication().failoverSlots().isEmpty()) {
-            jobs.every(1_000, "copy the primary's logical replication slots", new LogicalSlotCopies(server)::update)
-                    .abandonedAtStop();
+            jobs.watch(1_000, "copy the primary's logical replication slots", new LogicalSlotCopies(server)::update);
         }
         patroni.schedule(jobs);
-        config.local()
-                .health()
-                .ifPresent(health -> jobs.every(
-                                0, "listen on health_listen '" + health.address() + "'", http::listenForHealthChecks)
-                        .abandonedAtStop());
+        if (config.local().health().isPresent()) {
+            jobs.watch(0, "listen on health_listen", http::listenForHealthChecks);
+        }
     }
 
     /// Runs the code between taking the lock and the first lease renewal, on an agent that is then discarded. Sends
@@ -345,6 +336,15 @@ final class Agent implements AutoCloseable {
                 usage.unused(),
                 readiness.archiveReady(),
                 RoutingState.of(described, knownView(), patroni.isSynchronous()));
+    }
+
+    /// Another agent may be registered for the node, and observe a different server (rule D2). That is unknown until
+    /// the decision log has been read.
+    private boolean mayReport(String boot) {
+        ClusterView view = server.assignment().view();
+        return decisions.isSettled()
+                && view.policy().detached() == null
+                && view.admits(config.node().id(), boot);
     }
 
     /// A drained standby must stay drained while its restarted agent reads the decision log.

@@ -1,5 +1,6 @@
 package io.pgbaton.agent;
 
+import io.pgbaton.agent.concurrent.AgentThreads;
 import io.pgbaton.agent.concurrent.WakeUp;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.health.ConninfoProbe;

@@ -40,21 +40,16 @@ public final class Scheduler {
         private final LongSupplier intervalMillis;
         private final Work work;
         private final LogThrottle warnings = new LogThrottle();
-        private volatile boolean awaited = true;
+        private final boolean awaited;
         private volatile boolean reactive;
         private @Nullable Thread runner;
         private long dueAt;
 
-        private Job(String purpose, LongSupplier intervalMillis, Work work) {
+        private Job(String purpose, LongSupplier intervalMillis, Work work, boolean awaited) {
+            this.awaited = awaited;
             this.purpose = purpose;
             this.intervalMillis = intervalMillis;
             this.work = work;
-        }
-
-        /// Marks a job that may block for a long time, and that cannot disturb the next agent.
-        public Job abandonedAtStop() {
-            awaited = false;
-            return this;
         }
 
         /// Also runs the job after each [Scheduler#signal].
@@ -81,8 +76,21 @@ public final class Scheduler {
     }
 
     /// Takes the interval from `intervalMillis` after each run.
-    public synchronized Job every(LongSupplier intervalMillis, String purpose, Work work) {
-        Job job = new Job(purpose, intervalMillis, work);
+    public Job every(LongSupplier intervalMillis, String purpose, Work work) {
+        return add(new Job(purpose, intervalMillis, work, true));
+    }
+
+    /// Like `every`, for a job that may block for a long time and cannot disturb the next agent. [#stop] does not
+    /// return its thread.
+    public Job watch(long intervalMillis, String purpose, Work work) {
+        return watch(() -> intervalMillis, purpose, work);
+    }
+
+    public Job watch(LongSupplier intervalMillis, String purpose, Work work) {
+        return add(new Job(purpose, intervalMillis, work, false));
+    }
+
+    private synchronized Job add(Job job) {
         jobs.add(job);
         if (alarms.isEmpty()) {
             addThread();

@@ -92,8 +92,7 @@ final class Detachment {
 
     /// Takes the next outstanding step, once the agent has read the decision log or has given up on it.
     void maintain(Assignment assignment) {
-        if (assignment.mode() != NodeMode.DETACHED
-                || !(cluster.decisions().isCaughtUp() || cluster.decisions().isOffline())) {
+        if (assignment.mode() != NodeMode.DETACHED || !cluster.decisions().isSettled()) {
             return;
         }
         try {

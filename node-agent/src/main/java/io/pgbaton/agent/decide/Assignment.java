@@ -5,6 +5,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
+import io.pgbaton.contracts.id.Term;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -37,7 +38,7 @@ public record Assignment(NodeMode mode, ClusterView view, NodeId self) {
             mode = NodeMode.WAITING_FOR_PATRONI;
         } else if (facts.detached()) {
             mode = NodeMode.DETACHED;
-        } else if (facts.hasSource() && certain && StandbyClusterRules.applies(log.view(), state)) {
+        } else if (facts.hasSource() && certain && mayFollowSource(log.view(), state)) {
             mode = NodeMode.EXTERNAL;
         } else if (!facts.caughtUp()) {
             mode = NodeMode.WITHOUT_KAFKA;
@@ -45,6 +46,11 @@ public record Assignment(NodeMode mode, ClusterView view, NodeId self) {
             mode = view.policy().provisional() == null ? NodeMode.MANAGED : NodeMode.PROVISIONAL;
         }
         return new Assignment(mode, view, log.self());
+    }
+
+    /// A node that has been in a term must not return to the old source if the decision log is lost.
+    private static boolean mayFollowSource(ClusterView view, NodeState state) {
+        return view.primary().isEmpty() && (view.wasRemoved() || !state.term().isAbove(Term.NONE));
     }
 
     /// Whether the view leaves this data directory to this agent, and not to another cluster or agent (rule D2).

@@ -163,6 +163,13 @@ public record DecisionLog(NodeId self, ClusterView view, PendingCommands orders,
                 .orElse(view);
     }
 
+    /// Whether the pending rejoin, if any, permits a clone.
+    public boolean permitsClone() {
+        return orders.pending(Decision.Rejoin.class)
+                .map(rejoin -> rejoin.how().cloneAllowed())
+                .orElse(true);
+    }
+
     public boolean isSelfPrimary() {
         return view.isPrimary(self);
     }

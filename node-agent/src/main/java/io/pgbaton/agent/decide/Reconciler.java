@@ -289,11 +289,7 @@ public final class Reconciler {
     }
 
     private boolean cloneAllowed() {
-        return situation.history().cloneAllowed()
-                && log.orders()
-                        .pending(Decision.Rejoin.class)
-                        .map(rejoin -> rejoin.how().cloneAllowed())
-                        .orElse(true);
+        return situation.history().cloneAllowed() && log.permitsClone();
     }
 
     private String phaseName() {

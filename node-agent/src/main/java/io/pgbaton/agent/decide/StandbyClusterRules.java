@@ -1,8 +1,5 @@
 package io.pgbaton.agent.decide;
 
-import io.pgbaton.agent.lease.NodeState;
-import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.id.Term;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,11 +11,6 @@ public final class StandbyClusterRules {
     private static final long SUCCESSION_MILLIS = 3_000;
 
     private StandbyClusterRules() {}
-
-    /// A node that has been in a term must not return to the old source if the decision log is lost.
-    static boolean applies(ClusterView view, NodeState state) {
-        return view.primary().isEmpty() && (view.wasRemoved() || !state.term().isAbove(Term.NONE));
-    }
 
     /// Returns the position of the node to follow, `self` to lead, or empty to change nothing.
     ///

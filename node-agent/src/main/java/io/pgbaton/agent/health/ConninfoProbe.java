@@ -58,9 +58,7 @@ public final class ConninfoProbe {
     }
 
     public void schedule(Scheduler scheduler) {
-        scheduler
-                .every(() -> failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS, "check conninfo", this::probe)
-                .abandonedAtStop();
+        scheduler.watch(() -> failures == 0 ? INTERVAL_MILLIS : RETRY_MILLIS, "check conninfo", this::probe);
     }
 
     /// Ignores single failures, and a server that is down, full or not ready, which is reported elsewhere.

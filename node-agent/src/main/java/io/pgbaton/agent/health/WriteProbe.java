@@ -85,9 +85,7 @@ public final class WriteProbe {
     }
 
     public void schedule(Scheduler scheduler) {
-        scheduler
-                .every(INTERVAL_MILLIS, "check that the primary can commit", this::probe)
-                .abandonedAtStop();
+        scheduler.watch(INTERVAL_MILLIS, "check that the primary can commit", this::probe);
     }
 
     void probe() {

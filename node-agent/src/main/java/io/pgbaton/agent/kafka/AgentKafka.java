@@ -65,12 +65,8 @@ public final class AgentKafka implements AutoCloseable {
         threads.add(Thread.ofPlatform().daemon().name("events").start(events));
         renewalThreads.add(Thread.ofPlatform().daemon().name("claims").start(claims));
         threads.add(Thread.ofPlatform().daemon().name("decisions").start(decisions));
-        scheduler
-                .every(1_000, "request the cluster's view", views::requestIfMissing)
-                .abandonedAtStop();
-        scheduler
-                .every(TopicIdWatch.CHECK_EVERY_MILLIS, "check the decision log's topic", topicId::update)
-                .abandonedAtStop();
+        scheduler.watch(1_000, "request the cluster's view", views::requestIfMissing);
+        scheduler.watch(TopicIdWatch.CHECK_EVERY_MILLIS, "check the decision log's topic", topicId::update);
     }
 
     /// Sends without waiting for the result, because lost requests are repeated.

@@ -6,7 +6,6 @@ import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.ClusterParameters;
@@ -32,7 +31,6 @@ public final class ParameterSync {
     private static final Logger LOG = LoggerFactory.getLogger(ParameterSync.class);
 
     private final ServerContext server;
-    private final DecisionLogState decisions;
     private final ReadinessProbe vitals;
     private final Events events;
     private final Runnable publish;
@@ -50,11 +48,9 @@ public final class ParameterSync {
             List<String> pendingRestart) {}
 
     /// `publish` sends a heartbeat and then the node's description.
-    public ParameterSync(
-            ServerContext server, DecisionLogState decisions, Events events, ReadinessProbe vitals, Runnable publish) {
+    public ParameterSync(ServerContext server, Events events, ReadinessProbe vitals, Runnable publish) {
         this.events = events;
         this.server = server;
-        this.decisions = decisions;
         this.vitals = vitals;
         this.publish = publish;
     }
@@ -64,7 +60,7 @@ public final class ParameterSync {
     }
 
     public void update() throws IOException, SQLException {
-        ClusterView view = decisions.log().view();
+        ClusterView view = server.assignment().view();
         OperationTask task = view.policy().managedState().task();
         if (task != null && server.isManagedAndRunning()) {
             update(view, task);

@@ -61,9 +61,7 @@ public final class PatroniHandover {
 
     public void schedule(Scheduler scheduler) {
         RemoteSession upstream = new RemoteSession(server.config());
-        scheduler
-                .every(() -> isInProgress() ? 500 : 5_000, "observe Patroni", () -> update(upstream))
-                .abandonedAtStop();
+        scheduler.watch(() -> isInProgress() ? 500 : 5_000, "observe Patroni", () -> update(upstream));
     }
 
     private boolean isInProgress() {

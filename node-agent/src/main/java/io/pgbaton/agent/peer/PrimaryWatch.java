@@ -50,9 +50,7 @@ public final class PrimaryWatch {
     }
 
     public void schedule(Scheduler scheduler) {
-        scheduler
-                .every(timeout.toMillis() / 2, "probe the primary's agent", this::update)
-                .abandonedAtStop();
+        scheduler.watch(timeout.toMillis() / 2, "probe the primary's agent", this::update);
     }
 
     private void update() {

@@ -124,16 +124,8 @@ public final class InheritedSettings {
                 && config.server().replication().applyDelay().isEmpty();
         boolean archive = Files.exists(config.local().stateDirectory().resolve("catching-up"))
                 || Files.exists(directory.path().resolve("backup_label"));
-        return new SettingOverrideRules.Context(major(), undelayed, archive);
-    }
-
-    private int major() {
-        try {
-            return Integer.parseInt(
-                    Files.readString(directory.path().resolve("PG_VERSION")).strip());
-        } catch (IOException | NumberFormatException e) {
-            return DEFAULT_MAJOR_VERSION;
-        }
+        return new SettingOverrideRules.Context(
+                directory.majorVersion().orElse(DEFAULT_MAJOR_VERSION), undelayed, archive);
     }
 
     /// Returns the value of a setting according to all configuration files (including `/etc/postgresql`) and the

@@ -4,7 +4,6 @@ import io.pgbaton.agent.clone.Cloner;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.RejoinRecord.Rebuild;
 import io.pgbaton.agent.decide.RepairAttempts;
-import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.failover.LineageTracker;
 import io.pgbaton.agent.move.MoveScope;
 import io.pgbaton.agent.move.ServerContext;
@@ -234,11 +233,6 @@ final class DataDirectoryRebuild {
 
     private void prepare(Map<String, String> following) throws IOException, SQLException {
         server.directory().ensureStandbySignal();
-        server.postgres()
-                .configure(SettingPlan.forStandby(
-                        server.assignment().view(),
-                        server.config().timing().lease().toMillis(),
-                        false));
         server.postgres().configure(following);
         if (server.replication().applyDelay().isPresent()) {
             server.postgres().configure(ReplicationSettings.undelayed());

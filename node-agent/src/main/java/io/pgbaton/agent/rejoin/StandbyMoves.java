@@ -16,7 +16,6 @@ import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.contracts.decision.ClusterView;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
@@ -121,12 +120,7 @@ public final class StandbyMoves {
         if (unusable.isEmpty() || !(source instanceof Move.From(NodeId upstream))) {
             return started;
         }
-        boolean allowed = server.replication().cloneAllowed()
-                && cluster.log()
-                        .orders()
-                        .pending(Decision.Rejoin.class)
-                        .map(order -> order.how().cloneAllowed())
-                        .orElse(true);
+        boolean allowed = server.replication().cloneAllowed() && cluster.log().permitsClone();
         try {
             return procedure.applyRemedy(unusable.get(), new Move.Rejoin(upstream, allowed), scope);
         } catch (SQLException | IOException e) {

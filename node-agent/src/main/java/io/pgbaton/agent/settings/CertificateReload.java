@@ -16,15 +16,12 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Reloads PostgreSQL when the node's certificate, the CA certificates or the CRLs change, because PostgreSQL does
 /// not detect this itself. The last loaded state is stored in the state directory. A change made while no agent was
 /// running is therefore picked up, and an agent restart alone causes no reload.
 public final class CertificateReload {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateReload.class);
     private static final long POLL_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 60_000;
 
@@ -41,12 +38,10 @@ public final class CertificateReload {
     }
 
     public void schedule(Scheduler scheduler) {
-        scheduler
-                .every(
-                        () -> failing ? RETRY_MILLIS : POLL_MILLIS,
-                        "reload PostgreSQL after a certificate change; it still uses the previous certificates",
-                        this::check)
-                .abandonedAtStop();
+        scheduler.watch(
+                () -> failing ? RETRY_MILLIS : POLL_MILLIS,
+                "make PostgreSQL use the changed certificates",
+                this::check);
     }
 
     /// Reloads with a signal, because a server with an expired certificate may reject all connections.
@@ -56,13 +51,15 @@ public final class CertificateReload {
             return;
         }
         String signatures = signatures(current);
-        if (!signatures.equals(readLoaded())) {
+        if (!Files.exists(loadedRecord) || !signatures.equals(Files.readString(loadedRecord))) {
             Postgres.Outcome reloaded = server.postgres().reload();
             failing = !reloaded.done();
             if (failing) {
                 throw new IOException(reloaded.message());
             }
-            loadedRecord(signatures);
+            // Without the record, only the next agent reloads again.
+            loaded = current;
+            DurableFiles.replace(loadedRecord, signatures);
         }
         loaded = current;
     }
@@ -76,23 +73,5 @@ public final class CertificateReload {
                 .flatMap(some -> some)
                 .map(HexFormat.of()::formatHex)
                 .collect(Collectors.joining("\n", "", "\n"));
-    }
-
-    private String readLoaded() {
-        try {
-            return Files.readString(loadedRecord);
-        } catch (IOException e) {
-            return "";
-        }
-    }
-
-    private void loadedRecord(String loaded) {
-        try {
-            DurableFiles.replace(loadedRecord, loaded);
-        } catch (IOException e) {
-            LOG.debug(
-                    "Failed to record the loaded certificates, so the next agent start reloads PostgreSQL again: {}",
-                    ServerContext.oneLine(e));
-        }
     }
 }

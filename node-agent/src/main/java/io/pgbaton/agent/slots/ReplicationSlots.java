@@ -92,15 +92,13 @@ public final class ReplicationSlots {
     public void schedule(Scheduler scheduler) {
         WalRetention retention = new WalRetention(server);
         scheduler
-                .every(Scheduler.TICK_MILLIS, "retain WAL for the standbys", retention::update)
-                .abandonedAtStop()
+                .watch(Scheduler.TICK_MILLIS, "retain WAL for the standbys", retention::update)
                 .alsoOnSignal();
         scheduler
-                .every(
+                .watch(
                         () -> busy ? BUSY_INTERVAL_MILLIS : INTERVAL_MILLIS,
                         "update the replication slots",
                         this::reconcile)
-                .abandonedAtStop()
                 .alsoOnSignal();
     }
 

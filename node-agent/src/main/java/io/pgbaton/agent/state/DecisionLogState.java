@@ -111,6 +111,11 @@ public final class DecisionLogState {
         return !caughtUp && (System.nanoTime() - startedAt) / 1_000_000 >= OfflineRules.KAFKA_TIMEOUT_MILLIS;
     }
 
+    /// Whether the node has read the decision log, or has stopped waiting for it.
+    public boolean isSettled() {
+        return caughtUp || isOffline();
+    }
+
     public DecisionLog log() {
         ClusterView accepted = provisional;
         return accepted == null ? log : log.under(accepted);

@@ -8,7 +8,6 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.postgres.KeptSession;
-import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
@@ -28,7 +27,6 @@ public final class TaskSteps {
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(60);
 
     private final ServerContext server;
-    private final DecisionLogState decisions;
     private final KeptSession session;
     private final PeerHttp peers;
     private final Runnable publish;
@@ -41,10 +39,8 @@ public final class TaskSteps {
         Optional<String> run() throws IOException, SQLException;
     }
 
-    public TaskSteps(
-            ServerContext server, DecisionLogState decisions, KeptSession session, PeerHttp peers, Runnable publish) {
+    public TaskSteps(ServerContext server, KeptSession session, PeerHttp peers, Runnable publish) {
         this.server = server;
-        this.decisions = decisions;
         this.session = session;
         this.peers = peers;
         this.publish = publish;
@@ -63,12 +59,12 @@ public final class TaskSteps {
     }
 
     public PasswordRotation passwords() {
-        return new PasswordRotation(server, peers, decisions.log().view());
+        return new PasswordRotation(server, peers, server.assignment().view());
     }
 
     /// Returns why this node rejects the operation. A node that is down validates it when it applies it.
     public Optional<String> validate(Operation operation) {
-        ClusterView view = decisions.log().view();
+        ClusterView view = server.assignment().view();
         if (!server.isManagedAndRunning()) {
             return Optional.empty();
         }
@@ -84,7 +80,7 @@ public final class TaskSteps {
 
     /// Returns the time between checks, which is short while an operation waits for a step.
     public long pollMillis() {
-        return decisions.log().view().policy().managedState().task() instanceof OperationTask task
+        return server.assignment().view().policy().managedState().task() instanceof OperationTask task
                         && task.work() != null
                 ? Scheduler.TICK_MILLIS
                 : 1_000;

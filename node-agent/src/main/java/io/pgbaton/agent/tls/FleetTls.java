@@ -71,14 +71,12 @@ public final class FleetTls {
 
     /// Reloads changed credentials periodically.
     public void schedule(Scheduler scheduler) {
-        scheduler
-                .every(RELOAD_MILLIS, "reload the credentials", () -> {
-                    Credentials now = live.current();
-                    if (!now.equals(trusted.credentials())) {
-                        trusted = TrustState.by(now);
-                    }
-                })
-                .abandonedAtStop();
+        scheduler.watch(RELOAD_MILLIS, "reload the credentials", () -> {
+            Credentials now = live.current();
+            if (!now.equals(trusted.credentials())) {
+                trusted = TrustState.by(now);
+            }
+        });
     }
 
     /// Returns a key manager for servers that presents the current certificate at each handshake.

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.witness;
 
+import io.pgbaton.agent.concurrent.AgentThreads;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.concurrent.WakeUp;
@@ -39,7 +40,6 @@ import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,6 @@ public final class Witness implements AutoCloseable {
 
     private final AgentConfig config;
     private final WakeUp wakeUp = new WakeUp();
-    private final Scheduler scheduler = new Scheduler();
     private final StateDirectory state;
     private final DecisionLogState decisions;
     private final LeaseState leases;
@@ -65,7 +64,7 @@ public final class Witness implements AutoCloseable {
     private final PrimaryWatch watch;
     private final HeartbeatPublisher heartbeats;
     private final AgentHttp http;
-    private final List<Thread> threads = new ArrayList<>();
+    private final AgentThreads threads = new AgentThreads();
 
     public Witness(AgentConfig config, Clock clock) {
         this.config = config;
@@ -116,13 +115,14 @@ public final class Witness implements AutoCloseable {
                         EventKind.AGENT_START,
                         Events.Content.succeeded(
                                 "Agent of witness " + config.node().name() + " started"));
+        Scheduler scheduler = threads.scheduler();
         kafka.startReports();
         kafka.startOthers(scheduler);
         http.start();
         tls.ifPresent(fleetTls -> fleetTls.schedule(scheduler));
-        run("heart", this::sendHeartbeats);
+        threads.startWorker("heart", this::sendHeartbeats);
         watch.schedule(scheduler);
-        run("vote", this::vote);
+        threads.startWorker("vote", this::vote);
         new StoredFactsUpdater(leases, decisions, heartbeats, kafka.reports()).schedule(scheduler);
     }
 
@@ -190,10 +190,6 @@ public final class Witness implements AutoCloseable {
         }
     }
 
-    private void run(String name, Runnable work) {
-        threads.add(Thread.ofPlatform().daemon().name(name).start(work));
-    }
-
     private AgentNodeStatus nodeStatus() {
         ClusterView view = decisions.log().view();
         return new AgentNodeStatus(
@@ -211,8 +207,7 @@ public final class Witness implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.forEach(Thread::interrupt);
-        scheduler.stop();
+        threads.interrupt();
         http.close();
         kafka.events()
                 .emit(

@@ -1,14 +1,12 @@
-package io.pgbaton.agent;
+package io.pgbaton.agent.concurrent;
 
-import io.pgbaton.agent.concurrent.Pause;
-import io.pgbaton.agent.concurrent.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// The agent's threads, divided into workers, which change state, and observers, which do not.
-final class AgentThreads {
+public final class AgentThreads {
 
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
 
@@ -16,17 +14,17 @@ final class AgentThreads {
     private final List<Thread> workers = new CopyOnWriteArrayList<>();
     private final List<Thread> observers = new CopyOnWriteArrayList<>();
 
-    Scheduler scheduler() {
+    public Scheduler scheduler() {
         return scheduler;
     }
 
     /// Starts a thread that controls the server, writes to the state directory or renews the lease.
-    void startWorker(String name, Runnable work) {
+    public void startWorker(String name, Runnable work) {
         workers.add(startDaemon(name, work));
     }
 
     /// Starts a read-only thread, which may block on the server for a long time.
-    void startObserver(String name, Runnable work) {
+    public void startObserver(String name, Runnable work) {
         observers.add(startDaemon(name, work));
     }
 
@@ -34,18 +32,18 @@ final class AgentThreads {
         return Thread.ofPlatform().daemon().name(name).start(work);
     }
 
-    void interrupt() {
+    public void interrupt() {
         workers.forEach(Thread::interrupt);
         observers.forEach(Thread::interrupt);
         workers.addAll(scheduler.stop());
     }
 
     /// Waits for the workers after [#interrupt], and returns whether all of them stopped in time.
-    boolean awaitWorkers() {
+    public boolean awaitWorkers() {
         return awaitTermination(workers);
     }
 
-    static boolean awaitTermination(Collection<Thread> threads) {
+    public static boolean awaitTermination(Collection<Thread> threads) {
         return Pause.until(() -> threads.stream().noneMatch(Thread::isAlive), STOP_TIMEOUT, 2);
     }
 }
