@@ -13,32 +13,15 @@ import io.pgbaton.contracts.id.Term;
 import java.util.Optional;
 
 /// Applies each record of the decision log to the local log state and the lease, and wakes up waiting threads.
-final class DecisionListener implements DecisionReader.Listener {
-
-    private final DecisionLogState decisions;
-    private final LeaseState leases;
-    private final Optional<PgBouncerControl> pgBouncer;
-    private final WakeUp wakeUp;
-    private final Scheduler scheduler;
-    private final FitnessWatch fitness;
-    private final String boot;
-
-    DecisionListener(
-            DecisionLogState decisions,
-            LeaseState leases,
-            Optional<PgBouncerControl> pgBouncer,
-            WakeUp wakeUp,
-            Scheduler scheduler,
-            FitnessWatch fitness,
-            String boot) {
-        this.boot = boot;
-        this.fitness = fitness;
-        this.decisions = decisions;
-        this.leases = leases;
-        this.pgBouncer = pgBouncer;
-        this.wakeUp = wakeUp;
-        this.scheduler = scheduler;
-    }
+record DecisionListener(
+        DecisionLogState decisions,
+        LeaseState leases,
+        Optional<PgBouncerControl> pgBouncer,
+        WakeUp wakeUp,
+        Scheduler scheduler,
+        FitnessWatch fitness,
+        String boot)
+        implements DecisionReader.Listener {
 
     @Override
     public void read(Decision decision) {

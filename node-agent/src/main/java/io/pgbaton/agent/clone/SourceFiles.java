@@ -14,18 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Queries the source server for files outside its data directory.
-final class SourceFiles {
+record SourceFiles(Sessions sessions) {
 
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
     /// `pg_tablespace_size` examines every file of the tablespace.
     private static final Duration SIZE_TIMEOUT = Duration.ofMinutes(5);
-
-    private final Sessions sessions;
-
-    SourceFiles(Sessions sessions) {
-        this.sessions = sessions;
-    }
 
     /// Returns the session settings that the queried servers support.
     SessionSettings settings() {

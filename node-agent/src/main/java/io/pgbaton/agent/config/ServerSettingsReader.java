@@ -10,13 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Reads the settings for the PostgreSQL server: its location, cloning, replication and PgBouncer.
-final class ServerSettingsReader {
-
-    private final SettingsReader settings;
-
-    ServerSettingsReader(SettingsReader settings) {
-        this.settings = settings;
-    }
+record ServerSettingsReader(SettingsReader settings) {
 
     AgentConfig.Server server(AgentConfig.Node node) {
         AgentConfig.Replication replication = new AgentConfig.Replication(

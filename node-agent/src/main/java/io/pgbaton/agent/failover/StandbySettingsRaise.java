@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /// Prepares a standby for promotion when `max_connections` or a similar setting is lower than on its primary.
 /// PostgreSQL stops replay in that case, and can only promote the standby after a restart with a high enough value.
-final class StandbySettingsRaise {
+record StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StandbySettingsRaise.class);
 
@@ -21,16 +21,6 @@ final class StandbySettingsRaise {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
-
-    private final ServerContext server;
-    private final ClusterContext cluster;
-    private final PreopenedSession session;
-
-    StandbySettingsRaise(ServerContext server, ClusterContext cluster, PreopenedSession session) {
-        this.server = server;
-        this.cluster = cluster;
-        this.session = session;
-    }
 
     /// Returns `found` unchanged if no setting is too low. Must be called before the lease is requested, because a
     /// stopped server must not hold one.

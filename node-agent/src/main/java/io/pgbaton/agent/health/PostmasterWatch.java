@@ -10,7 +10,8 @@ import org.postgresql.PGConnection;
 
 /// Detects the death of the postmaster within milliseconds by blocking on an idle connection, which breaks when the
 /// backends exit.
-public final class PostmasterWatch implements Runnable {
+public record PostmasterWatch(Postgres postgres, Observer observer, Duration timeout, Runnable onChange)
+        implements Runnable {
 
     private static final int LISTEN_MILLIS = 30_000;
     /// The connections of a killed postmaster can break just before its process exits.
@@ -20,18 +21,6 @@ public final class PostmasterWatch implements Runnable {
     private static final long IDLE_MILLIS = 200;
     /// Longer, because each rejected attempt adds a line to the server log.
     private static final long REJECTED_RETRY_MILLIS = 1_000;
-
-    private final Postgres postgres;
-    private final Observer observer;
-    private final Duration timeout;
-    private final Runnable onChange;
-
-    public PostmasterWatch(Postgres postgres, Observer observer, Duration timeout, Runnable onChange) {
-        this.postgres = postgres;
-        this.observer = observer;
-        this.timeout = timeout;
-        this.onChange = onChange;
-    }
 
     @Override
     public void run() {

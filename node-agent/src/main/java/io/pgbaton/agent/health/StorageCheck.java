@@ -8,16 +8,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /// Checks the file systems of a data directory.
-public final class StorageCheck {
+public record StorageCheck(Path dataDirectory) {
 
     /// PostgreSQL stops with a PANIC if there is no space for another 16 MiB WAL segment.
     private static final long SEGMENT_BYTES = 16L << 20;
-
-    private final Path dataDirectory;
-
-    public StorageCheck(Path dataDirectory) {
-        this.dataDirectory = dataDirectory;
-    }
 
     Optional<ServerProblem> check() {
         try {

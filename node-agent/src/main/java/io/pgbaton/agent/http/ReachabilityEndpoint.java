@@ -6,13 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Serves `/api/v1/reach`: the connectivity of this host or, with `?of=3`, the connectivity reported by node 3.
-final class ReachabilityEndpoint {
-
-    private final Reachability reachability;
-
-    ReachabilityEndpoint(Reachability reachability) {
-        this.reachability = reachability;
-    }
+record ReachabilityEndpoint(Reachability reachability) {
 
     WebResponse handle(WebRequest request) {
         Optional<String> of = request.parameter("of");

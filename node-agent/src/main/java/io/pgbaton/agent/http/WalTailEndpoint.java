@@ -25,15 +25,7 @@ import java.util.function.Function;
 ///
 /// A node serves its WAL only while it accepts no writes, and only for its latest timeline. WAL contains
 /// table data, so the caller must authenticate as a member of the cluster.
-final class WalTailEndpoint {
-
-    private final AgentConfig config;
-    private final DataDirectory directory;
-
-    WalTailEndpoint(AgentConfig config, DataDirectory directory) {
-        this.config = config;
-        this.directory = directory;
-    }
+record WalTailEndpoint(AgentConfig config, DataDirectory directory) {
 
     WebResponse handle(WebRequest request, Heartbeat heartbeat) throws IOException {
         Optional<String> problem = new PeerAuthentication(

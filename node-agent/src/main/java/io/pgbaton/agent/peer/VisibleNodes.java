@@ -10,15 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Counts the agents of this cluster that currently respond.
-public final class VisibleNodes {
+public record VisibleNodes(PeerHttp http) {
 
     private static final Duration TIMEOUT = Duration.ofMillis(500);
-
-    private final PeerHttp http;
-
-    public VisibleNodes(PeerHttp http) {
-        this.http = http;
-    }
 
     /// Counts the responding nodes that share this node's upstream, including this node.
     public int visible(ClusterView view, NodeId self) {

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /// Finds leftover settings that must be overridden, in the configuration files of a stopped server or on a running
 /// one.
-public final class InheritedSettings {
+public record InheritedSettings(AgentConfig config, DataDirectory directory, PostgresPrograms programs) {
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
     private static final int DEFAULT_MAJOR_VERSION = 13;
@@ -24,16 +24,6 @@ public final class InheritedSettings {
     private static final List<String> LOG_PREFIXES = List.of("LOG:  ", "WARNING:  ", "HINT:  ", "DETAIL:  ");
     private static final String SETTINGS_QUERY =
             "SELECT name, setting FROM pg_catalog.pg_settings WHERE name = ANY (pg_catalog.string_to_array(?, ','))";
-
-    private final AgentConfig config;
-    private final DataDirectory directory;
-    private final PostgresPrograms programs;
-
-    public InheritedSettings(AgentConfig config, DataDirectory directory, PostgresPrograms programs) {
-        this.config = config;
-        this.directory = directory;
-        this.programs = programs;
-    }
 
     /// Returns an error if PostgreSQL's `data_directory` differs from the one in agent.conf.
     public Optional<String> dataDirectoryMismatch() {

@@ -20,20 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The checks before a clone. They prevent base backups that cannot produce a working standby.
-final class CloneCheck {
+record CloneCheck(ServerContext server, ClusterContext cluster, RejoinAttempts attempts) {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloneCheck.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-    private final ServerContext server;
-    private final ClusterContext cluster;
-    private final RejoinAttempts attempts;
-
-    CloneCheck(ServerContext server, ClusterContext cluster, RejoinAttempts attempts) {
-        this.server = server;
-        this.cluster = cluster;
-        this.attempts = attempts;
-    }
 
     /// Returns why no base backup may start, after earlier ones have failed.
     Optional<String> backoff() {

@@ -30,22 +30,12 @@ import org.slf4j.LoggerFactory;
 
 /// Configures the server to stream from an upstream, and verifies that it receives WAL from that upstream on the
 /// expected timeline.
-final class UpstreamAttachment {
+record UpstreamAttachment(ServerContext server, ClusterContext cluster, UpstreamQuery upstreams) {
 
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamAttachment.class);
 
     /// How long replay may wait for the rest of a partial record before that record is erased.
     private static final Duration PARTIAL_RECORD_TIMEOUT = Duration.ofSeconds(5);
-
-    private final ServerContext server;
-    private final ClusterContext cluster;
-    private final UpstreamQuery upstreams;
-
-    UpstreamAttachment(ServerContext server, ClusterContext cluster, UpstreamQuery upstreams) {
-        this.server = server;
-        this.cluster = cluster;
-        this.upstreams = upstreams;
-    }
 
     MoveResult attach(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(plan.upstream());

@@ -10,19 +10,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /// Builds this node's description from its configuration. The password is never included.
-final class NodeDescription {
+record NodeDescription(AgentConfig config, String boot, HeartbeatPublisher.Details details) {
 
     private static final String VERSION = BuildVersion.text();
-
-    private final AgentConfig config;
-    private final String boot;
-    private final HeartbeatPublisher.Details details;
-
-    NodeDescription(AgentConfig config, String boot, HeartbeatPublisher.Details details) {
-        this.config = config;
-        this.boot = boot;
-        this.details = details;
-    }
 
     NodeDescribed of(Observation observation) {
         AgentConfig.Node node = config.node();

@@ -9,28 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Observes the server once per interval, publishes a heartbeat and signals changes.
-public final class ObservationLoop implements Runnable {
+public record ObservationLoop(
+        Observer observer,
+        HeartbeatPublisher heartbeats,
+        ServerEvents serverEvents,
+        Duration interval,
+        Runnable onChange)
+        implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ObservationLoop.class);
-
-    private final Observer observer;
-    private final HeartbeatPublisher heartbeats;
-    private final ServerEvents serverEvents;
-    private final Duration interval;
-    private final Runnable onChange;
-
-    public ObservationLoop(
-            Observer observer,
-            HeartbeatPublisher heartbeats,
-            ServerEvents serverEvents,
-            Duration interval,
-            Runnable onChange) {
-        this.observer = observer;
-        this.heartbeats = heartbeats;
-        this.serverEvents = serverEvents;
-        this.interval = interval;
-        this.onChange = onChange;
-    }
 
     @Override
     public void run() {

@@ -8,13 +8,7 @@ import java.util.TreeSet;
 
 /// Reports unused replication slots on a standby, when they appear and when they are gone. They are usually left
 /// over from when the node was primary, and they retain WAL until the disk is full.
-final class UnusedSlots {
-
-    private final Events events;
-
-    UnusedSlots(Events events) {
-        this.events = events;
-    }
+record UnusedSlots(Events events) {
 
     /// Emits events for changes and returns the reported slots. `bytes` is the WAL that each slot retains.
     Set<String> publish(Map<String, Long> bytes, Set<String> reported) {

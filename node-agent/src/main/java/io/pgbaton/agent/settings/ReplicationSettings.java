@@ -18,16 +18,9 @@ import java.util.function.Supplier;
 
 /// Builds the connection strings for other nodes, and the settings that make the local server stream from one of
 /// them.
-public final class ReplicationSettings {
-
-    private final AgentConfig config;
-    private final Supplier<ClusterView> view;
-
-    /// `view` supplies the current view.
-    public ReplicationSettings(AgentConfig config, Supplier<ClusterView> view) {
-        this.config = config;
-        this.view = view;
-    }
+///
+/// `view` supplies the current view.
+public record ReplicationSettings(AgentConfig config, Supplier<ClusterView> view) {
 
     /// Returns the connection string for another node: its address from the view, with this node's login settings.
     public Conninfo conninfoOf(ClusterView view, NodeId node) throws IOException {

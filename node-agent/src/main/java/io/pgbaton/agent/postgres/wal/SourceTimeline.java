@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /// The timeline in a primary's control file, which `pg_rewind` relies on. After a promotion, it is the old timeline
 /// until the first checkpoint completes. That checkpoint is spread over minutes unless another one is requested.
-public final class SourceTimeline {
+public record SourceTimeline(Sessions sessions) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -23,12 +23,6 @@ public final class SourceTimeline {
                         ELSE c.timeline_id END
               FROM pg_catalog.pg_control_checkpoint() AS c, pg_catalog.pg_control_recovery() AS r
             """.formatted(Feature.REWIND_DETECTS_PROMOTION.sqlCondition());
-
-    private final Sessions sessions;
-
-    public SourceTimeline(Sessions sessions) {
-        this.sessions = sessions;
-    }
 
     public Timeline query(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, TIMEOUT)) {

@@ -14,7 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 
 /// Queries an upstream over a replication connection before a standby follows it.
-public final class UpstreamQuery {
+public record UpstreamQuery(Sessions sessions) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -26,12 +26,6 @@ public final class UpstreamQuery {
             SELECT pg_catalog.pg_create_physical_replication_slot(?, true)
              WHERE NOT EXISTS (SELECT FROM pg_catalog.pg_replication_slots WHERE slot_name = ?)
             """;
-
-    private final Sessions sessions;
-
-    public UpstreamQuery(Sessions sessions) {
-        this.sessions = sessions;
-    }
 
     /// The upstream's system identifier and timeline history.
     public record Identity(SystemId systemId, TimelineHistory history) {}

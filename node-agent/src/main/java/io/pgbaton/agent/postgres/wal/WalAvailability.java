@@ -13,7 +13,7 @@ import org.postgresql.copy.CopyDual;
 
 /// Checks whether an upstream still has the WAL that a standby needs. Only `START_REPLICATION` gives a reliable
 /// result, because segments can be retained by a slot, by `wal_keep_size` or by chance.
-public final class WalAvailability {
+public record WalAvailability(Sessions sessions) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -24,12 +24,6 @@ public final class WalAvailability {
 
     /// Returned for an invalidated slot (`wal_status` is `lost`).
     private static final String NOT_IN_PREREQUISITE_STATE = "55000";
-
-    private final Sessions sessions;
-
-    public WalAvailability(Sessions sessions) {
-        this.sessions = sessions;
-    }
 
     /// The timeline and LSN of the first byte that is needed.
     public record Position(Timeline timeline, Lsn from) {

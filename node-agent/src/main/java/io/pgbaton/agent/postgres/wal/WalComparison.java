@@ -19,7 +19,7 @@ import java.util.Optional;
 /// Compares the end of the local WAL with another server's WAL at the same position (rule R4). Two different
 /// timelines with the same ID and starting point differ from their first record, which contains the promotion time,
 /// and in their commits.
-public final class WalComparison {
+public record WalComparison(Sessions sessions, DataDirectory directory) {
 
     /// The number of bytes to compare.
     private static final long WINDOW = 64 * 1024;
@@ -29,14 +29,6 @@ public final class WalComparison {
     static final String READ = "SELECT pg_catalog.pg_read_binary_file('pg_wal/' || ?, ?, ?, true)";
 
     private static final String NO_PRIVILEGE = "42501";
-
-    private final Sessions sessions;
-    private final DataDirectory directory;
-
-    public WalComparison(Sessions sessions, DataDirectory directory) {
-        this.sessions = sessions;
-        this.directory = directory;
-    }
 
     /// Whether `source`, whose history is `theirs`, has the same WAL on `timeline` as the local server, whose WAL
     /// ends at `end`. Empty if either server has removed that WAL or it cannot be read.
