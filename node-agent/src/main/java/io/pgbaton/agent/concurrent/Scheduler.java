@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// threads would not do: a stalled disk pins their carriers, which the lease grants need.
 public final class Scheduler {
 
-    public static final long TICK_MILLIS = 250;
+    private static final long TICK_MILLIS = 250;
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
@@ -70,7 +70,8 @@ public final class Scheduler {
         }
     }
 
-    /// Runs `work` at the next tick, and then after each interval. `purpose` completes the phrase "Failed to".
+    /// Runs `work` at the next tick, and then after each interval, at most once per tick. `purpose` completes the
+    /// phrase "Failed to".
     public Job every(long intervalMillis, String purpose, Work work) {
         return every(() -> intervalMillis, purpose, work);
     }

@@ -90,17 +90,13 @@ public record SlotPlan(List<String> create, List<String> drop, List<String> copi
         Set<String> kept = union(
                 members, permanent, copies, server.slotsThat(Slot::logicalCopy).toList());
         List<String> known = slotsOf(view.servers().stream());
+        Predicate<String> own = name ->
+                server.owned().contains(name) || (isManaged(name) && (settings.memberSlots() || known.contains(name)));
+        Predicate<Slot> expendable = slot -> isManaged(slot.name())
+                ? slot.use() == Use.IDLE
+                : slot.use() != Use.ACTIVE && !primary && server.role() == Role.STANDBY;
         List<String> drop = Stream.concat(
-                        server.slotsThat(slot -> !kept.contains(slot.name())
-                                && (isManaged(slot.name())
-                                        ? slot.use() == Use.IDLE
-                                                && (settings.memberSlots()
-                                                        || known.contains(slot.name())
-                                                        || server.owned().contains(slot.name()))
-                                        : slot.use() != Use.ACTIVE
-                                                && !primary
-                                                && server.role() == Role.STANDBY
-                                                && server.owned().contains(slot.name()))),
+                        server.slotsThat(expendable).filter(name -> own.test(name) && !kept.contains(name)),
                         PatroniSlots.obsolete(view, assignment.self(), settings.patroniMembers(), server).stream())
                 .toList();
         Set<String> create = union(

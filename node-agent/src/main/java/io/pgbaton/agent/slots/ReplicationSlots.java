@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,14 +92,10 @@ public final class ReplicationSlots {
     /// The temporary slot has its own job, because a candidate needs it while a query to the lost primary may block.
     public void schedule(Scheduler scheduler) {
         WalRetention retention = new WalRetention(server);
+        LongSupplier interval = () -> busy ? BUSY_INTERVAL_MILLIS : INTERVAL_MILLIS;
+        scheduler.watch(0, "retain WAL for the standbys", retention::update).alsoOnSignal();
         scheduler
-                .watch(Scheduler.TICK_MILLIS, "retain WAL for the standbys", retention::update)
-                .alsoOnSignal();
-        scheduler
-                .watch(
-                        () -> busy ? BUSY_INTERVAL_MILLIS : INTERVAL_MILLIS,
-                        "update the replication slots",
-                        this::reconcile)
+                .watch(interval, "update the replication slots", this::reconcile)
                 .alsoOnSignal();
     }
 
@@ -132,7 +129,7 @@ public final class ReplicationSlots {
                 new SlotPlan.Server(status.role(), status.receiver().streams(), status.attached(), slots, owned));
         usage = usageOf(rows, plan, status.role());
         busy = !plan.copies().isEmpty() || slots.stream().anyMatch(slot -> slot.use() == SlotPlan.Use.RECENT);
-        change(plan.drop(), plan.create(), status.role());
+        drop(plan.drop(), status.role());
         if (!plan.owned().equals(owned)) {
             DurableFiles.replace(ledger, String.join("\n", plan.owned()));
         }
@@ -147,8 +144,10 @@ public final class ReplicationSlots {
             primary.close();
         }
         if (source.isPresent() && rows.stream().anyMatch(row -> !row.physical() && !row.active() && !row.synced())) {
-            change(LogicalSlotCopies.superseded(server, session, source.get()), List.of(), Role.STANDBY);
+            drop(LogicalSlotCopies.superseded(server, session, source.get()), Role.STANDBY);
         }
+        // This comes last, because a lack of free slots must not keep the copies from advancing.
+        create(plan.create());
     }
 
     private List<SlotPlan.Slot> observe(List<SlotRow> rows, Role role) {
@@ -194,22 +193,26 @@ public final class ReplicationSlots {
     }
 
     private void copy(PhysicalCopyPlan plan) throws SQLException {
-        change(plan.drop(), plan.create(), Role.STANDBY);
+        drop(plan.drop(), Role.STANDBY);
         for (Map.Entry<String, Lsn> next : plan.advance().entrySet()) {
             session.query(connection -> Sql.column(
                     connection, ADVANCE, next.getKey(), next.getValue().toString()));
         }
+        create(plan.create());
     }
 
-    private void change(List<String> drop, List<String> create, Role role) throws SQLException {
+    private void drop(List<String> names, Role role) throws SQLException {
         String standby = Boolean.toString(role == Role.STANDBY);
-        for (String name : drop) {
+        for (String name : names) {
             if (!session.query(connection -> Sql.column(connection, DROP, name, standby))
                     .isEmpty()) {
                 LOG.info("Dropped replication slot {}", name);
             }
         }
-        for (String name : create) {
+    }
+
+    private void create(List<String> names) throws SQLException {
+        for (String name : names) {
             if (session.query(connection -> UpstreamQuery.ensureSlot(connection, name))) {
                 LOG.info("Created replication slot {}", name);
             }

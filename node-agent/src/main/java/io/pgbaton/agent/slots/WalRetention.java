@@ -9,7 +9,6 @@ import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.ServerState;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /// temporary, so it cannot outlive the agent that limits its size.
 final class WalRetention {
     private static final Logger LOG = LoggerFactory.getLogger(WalRetention.class);
+    private static final String SLOT = RetentionRules.SLOT;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -112,14 +112,13 @@ final class WalRetention {
         try {
             // Each other member may need a slot for streaming or for a base backup.
             String spare = Integer.toString(assignment.view().members().size() - 1);
-            boolean exists = session.isOpen();
-            Connection connection = session.get();
-            // There is no row if the slot was invalidated or retention is disabled.
-            held = !(exists
-                            ? Sql.rows(
-                                    connection, SHOW, row -> advance(connection, assignment, row), RetentionRules.SLOT)
-                            : Sql.column(connection, CREATE, RetentionRules.SLOT, spare))
-                    .isEmpty();
+            if (session.isOpen()) {
+                // There is no row if the slot was invalidated or retention is disabled.
+                held = !Sql.rows(session.get(), SHOW, row -> advance(assignment, row), SLOT)
+                        .isEmpty();
+            } else {
+                held = !Sql.column(session.get(), CREATE, SLOT, spare).isEmpty();
+            }
         } catch (SQLException e) {
             if (server.observer().last().state() == ServerState.RUNNING) {
                 throw e;
@@ -133,7 +132,7 @@ final class WalRetention {
     }
 
     /// Advances the slot that `row` shows, and returns its new position.
-    private Lsn advance(Connection connection, Assignment assignment, ResultSet row) throws SQLException {
+    private Lsn advance(Assignment assignment, ResultSet row) throws SQLException {
         Lsn from = Lsn.parse(row.getString(1));
         Lsn end = Lsn.parse(row.getString(2));
         long free = server.directory().walBytesFree();
@@ -143,7 +142,7 @@ final class WalRetention {
                 ? List.of()
                 : RetentionRules.downstream(assignment.view(), assignment.self());
         Map<String, Lsn> flushed = new HashMap<>();
-        Sql.pairs(connection, FLUSHED).forEach((name, position) -> flushed.put(name, Lsn.parse(position)));
+        Sql.pairs(session.get(), FLUSHED).forEach((name, position) -> flushed.put(name, Lsn.parse(position)));
         Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed);
         if (end.bytesAheadOf(next) >= limit && !limitReported) {
             limitReported = true;
@@ -151,7 +150,7 @@ final class WalRetention {
                     + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
         }
         if (!next.equals(from)) {
-            Sql.column(connection, ADVANCE, RetentionRules.SLOT, next.toString());
+            Sql.column(session.get(), ADVANCE, SLOT, next.toString());
         }
         return next;
     }

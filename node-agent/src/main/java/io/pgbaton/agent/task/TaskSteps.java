@@ -2,7 +2,6 @@ package io.pgbaton.agent.task;
 
 import io.pgbaton.agent.access.ManagedAccess;
 import io.pgbaton.agent.access.PasswordRotation;
-import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ManagedParameters;
@@ -82,7 +81,7 @@ public final class TaskSteps {
     public long pollMillis() {
         return server.assignment().view().policy().managedState().task() instanceof OperationTask task
                         && task.work() != null
-                ? Scheduler.TICK_MILLIS
+                ? 0
                 : 1_000;
     }
 
