@@ -10,15 +10,18 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.policy.PolicyDefaults;
 import io.pgbaton.contracts.policy.PolicyOverrides;
+import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,20 +39,17 @@ class ModeTransitionsTest {
             """;
     private static final String IN_RECOVERY = "SELECT pg_is_in_recovery()";
     private static final String WITH_SLOTS = "use_replication_slots = on";
-    private static final ClusterPolicy MANAGED = ClusterPolicy.NONE.with(
-            ManagedState.NONE.with(new PolicyOverrides(Map.of("permanent_slots", "barman"), null)));
+    private static final ClusterPolicy MANAGED = ClusterPolicy.NONE
+            .with(new PolicyDefaults(3_000, 0.01, 1 << 20, 0, true))
+            .with(ManagedState.NONE.with(new PolicyOverrides(Map.of("permanent_slots", "barman"), null)));
 
-    private final TestCluster cluster;
+    private TestCluster cluster;
     private TestNode primary;
     private TestNode up;
     private TestNode down;
 
-    ModeTransitionsTest(TestCluster cluster) {
-        this.cluster = cluster;
-    }
-
-    @BeforeEach
-    void start() {
+    private void start(TestCluster empty) {
+        cluster = empty;
         cluster.policy = MANAGED;
         primary = cluster.primary(1, WITH_SLOTS);
         up = cluster.standby(2, WITH_SLOTS);
@@ -60,7 +60,8 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void detachAndAttach() throws IOException {
+    void detachAndAttach(TestCluster empty) throws IOException {
+        start(empty);
         down.killHost();
         detach(primary, up);
         assertThat(up.server.query(SLOTS))
@@ -89,7 +90,8 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void detachedPrimaryIsReadOnlyWhileAnotherServerIsSilent() throws IOException {
+    void detachedPrimaryIsReadOnlyWhileAnotherServerIsSilent(TestCluster empty) throws IOException {
+        start(empty);
         detach(primary, up, down);
         down.killHost();
 
@@ -105,7 +107,8 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void demotionAndPromotion() {
+    void demotionAndPromotion(TestCluster empty) {
+        start(empty);
         try (PostgresServer source = PostgresServer.in(TestDirectories.temporary("source"))) {
             source.cloneFrom(primary.server);
             source.start();
@@ -134,7 +137,8 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void manualChangesAreRevertedAndReported() {
+    void manualChangesAreRevertedAndReported(TestCluster empty) {
+        start(empty);
         down.killAgent();
         for (TestNode standby : List.of(up, down)) {
             standby.set("wal_receiver_timeout = '1h'");
@@ -153,6 +157,73 @@ class ModeTransitionsTest {
         up.set("primary_conninfo = ''");
         cluster.awaitEvent(2, EventKind.SETTING_OVERRULED, "primary_conninfo");
         cluster.awaitFollowing(2);
+    }
+
+    @Test
+    void kafkaOutageAndProvisionalTerm() {
+        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
+                TestCluster own = new TestCluster(broker)) {
+            start(own);
+            // A standalone primary keeps its lease while the standbys restart.
+            cluster.unelectable.addAll(List.of(up.id, down.id));
+            cluster.policy = MANAGED.with(new ClusterPolicy.Lease(30_000, List.of(), true, 0));
+            cluster.change(1, 1, new Phase.Steady());
+            cluster.await(1, beat -> beat.standing().view() == cluster.version());
+            broker.kill();
+            up.killAgent();
+            down.killHost();
+            List.of(up, down).forEach(TestNode::startAgent);
+            awaitRepairs();
+
+            primary.server.killPostmaster();
+            primary.awaitLogged("This node is the primary in term 2");
+            awaitRepairs();
+
+            broker.start();
+            cluster.await(1, beat -> beat.standing().term().equals(new Term(2)));
+            down.killHost();
+            cluster.awaitSteady(1, new Term(2));
+            down.startAgent();
+            awaitRepairs();
+        }
+    }
+
+    @Test
+    void patroniHandsBackTheServers(TestCluster empty) throws IOException {
+        start(empty);
+        detach(primary, up, down);
+        down.killHost();
+        Process patroni = new ProcessBuilder("bash", "-c", "exec -a patroni cat").start();
+        try {
+            for (TestNode standby : List.of(up, down)) {
+                Files.writeString(standby.server.dataDirectory().resolve("patroni.dynamic.json"), "{\"pause\": true}");
+            }
+            cluster.policy = MANAGED;
+            cluster.change(1, 1, new Phase.Steady());
+            down.startAgent();
+            List.of(up, down).forEach(standby -> standby.awaitLogged("Patroni is running"));
+            cluster.awaitHeartbeats(3, 10);
+
+            assertThat(up.server.query(SLOTS) + " " + up.server.query(SETTINGS)).isEqualTo("other ");
+            assertThat(cluster.last(3).server().state()).isEqualTo(ServerState.CRASHED);
+        } finally {
+            patroni.destroy();
+        }
+        awaitManaged();
+    }
+
+    /// The standbys advance their copies, and revert a manual change.
+    private void awaitRepairs() {
+        awaitManaged();
+        primary.writeSegment();
+        String end = primary.server.query(
+                "SELECT end_lsn FROM pg_replication_slot_advance('barman', pg_current_wal_flush_lsn())");
+        for (TestNode standby : List.of(up, down)) {
+            standby.awaitValue(
+                    "SELECT restart_lsn >= '" + end + "' FROM pg_replication_slots WHERE slot_name = 'barman'", "t");
+            standby.set("restart_after_crash = on");
+            standby.awaitValue(SETTINGS, "off 3000");
+        }
     }
 
     private void detach(TestNode... running) {
