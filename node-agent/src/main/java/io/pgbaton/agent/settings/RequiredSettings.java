@@ -144,7 +144,7 @@ public final class RequiredSettings {
         }
         inherited.check(session, assignment.isSteady() ? status.generation() : null);
         if (primary == assignment.view().isPrimary(assignment.self())) {
-            synchronizedSlots.updateIfDue(session, assignment.view());
+            synchronizedSlots.updateIfDue(session, assignment.view(), events);
         }
         if (!primary) {
             refresh.apply(observation, assignment.view());

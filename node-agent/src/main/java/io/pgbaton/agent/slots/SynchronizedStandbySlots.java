@@ -8,6 +8,8 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
+import io.pgbaton.agent.report.Events;
+import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import java.io.IOException;
@@ -37,24 +39,36 @@ public final class SynchronizedStandbySlots {
     }
 
     /// Does nothing during a change of primary, which must not wait for these queries.
-    public void updateIfDue(SessionSupplier session, ClusterView view) throws SQLException, IOException {
+    public void updateIfDue(SessionSupplier session, ClusterView view, Events events) throws SQLException, IOException {
         if (view.version() != checkedVersion || System.nanoTime() - checkedAt > INTERVAL_NANOS) {
             checkedVersion = view.version();
             checkedAt = System.nanoTime();
             if (isSupported() && view.phase() instanceof Phase.Steady) {
-                update(session.borrow(), view);
+                Connection connection = session.borrow();
+                String found = Sql.setting(connection, SETTING);
+                List<String> listed = update(connection, view);
+                // The list of a standby changes with a clone, and other entries are the operator's.
+                Map<String, String> wanted =
+                        listed.stream().anyMatch(SlotPlan::isManaged) ? memberSlots(listed) : Map.of();
+                new AppliedSettings(server, events, "synchronized-slots")
+                        .applied(wanted, memberSlots(SettingPlan.slotNames(found)));
             }
         }
+    }
+
+    private static Map<String, String> memberSlots(List<String> slots) {
+        return Map.of(
+                SETTING, slots.stream().filter(SlotPlan::isManaged).toList().toString());
     }
 
     private boolean isSupported() {
         return server.directory().version().synchronizesSlots();
     }
 
-    /// Applies `view`. A standby that `view` promotes gets the primary's list.
-    public void update(Connection connection, ClusterView view) throws SQLException, IOException {
+    /// Applies `view`, and returns the list. A standby that `view` promotes gets the primary's.
+    public List<String> update(Connection connection, ClusterView view) throws SQLException, IOException {
         if (!isSupported()) {
-            return;
+            return List.of();
         }
         List<String> current = SettingPlan.slotNames(Sql.setting(connection, SETTING));
         boolean enabled = Sql.setting(connection, "sync_replication_slots").equals("on")
@@ -64,7 +78,7 @@ public final class SynchronizedStandbySlots {
                 ? SlotPlan.synchronizedSlots(view, server.config().node().id(), current, enabled)
                 : current.stream().filter(slot -> !SlotPlan.isManaged(slot)).toList();
         if (wanted.equals(current)) {
-            return;
+            return wanted;
         }
         // Some minor versions reject the setting if a slot does not exist.
         for (String slot : wanted) {
@@ -74,5 +88,6 @@ public final class SynchronizedStandbySlots {
         }
         server.postgres().configure(connection, Map.of(SETTING, String.join(", ", wanted)));
         LOG.info("Set {} to {}", SETTING, wanted);
+        return wanted;
     }
 }

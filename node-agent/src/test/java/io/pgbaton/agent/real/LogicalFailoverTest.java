@@ -154,6 +154,9 @@ class LogicalFailoverTest {
         nodes.cluster.unelectable.add(old.id);
         nodes.publishView();
         next.awaitValue(SYNCHRONIZED, "repmgr_slot_1");
+        next.set("synchronized_standby_slots = ''");
+        nodes.cluster.awaitEvent(next.id.value(), EventKind.SETTING_OVERRULED, "synchronized_standby_slots");
+        next.awaitValue(SYNCHRONIZED, "repmgr_slot_1");
         nodes.subscriber.awaitNewRows();
     }
 

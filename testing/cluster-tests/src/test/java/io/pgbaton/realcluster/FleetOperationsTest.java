@@ -118,6 +118,10 @@ class FleetOperationsTest {
         eventually(() ->
                 assertThat(sandbox.metrics(42, "*/*").body()).contains("pgbaton_fleet_nodes_pending_restart 3.0"));
 
+        fleet.servers().execute(node(3), "postgres", List.of("ALTER SYSTEM SET work_mem = '6MB'"));
+        eventually(() -> assertThat(pgbaton("cluster event orders").output())
+                .containsOnlyOnce("Reverted a manual change of work_mem"));
+
         sandbox.succeeds("cluster config rollback orders");
         eventually(() -> assertThat(onAll("SHOW work_mem")).containsExactly("4MB", "5MB", "4MB", "4MB"));
         sandbox.succeeds("fleet restart --pending");
