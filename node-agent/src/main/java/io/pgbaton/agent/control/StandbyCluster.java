@@ -50,7 +50,7 @@ public final class StandbyCluster {
     private long leaderSeenAt = System.nanoTime();
 
     public StandbyCluster(ServerContext server, Events events, Runnable onChange) {
-        this.applied = new AppliedSettings(server, events, "source-settings");
+        this.applied = new AppliedSettings(server, events, AppliedSettings.SOURCE);
         this.server = server;
         this.onChange = onChange;
     }

@@ -144,7 +144,7 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
             return failed;
         }
         file().apply(undo, _ -> false);
-        applied(events).applied(Map.of(), Map.of());
+        applied(events).forget();
         Postgres.Outcome outcome = server.postgres().start(timeout);
         if (outcome.done()) {
             String failure = "PostgreSQL did not start with the new " + names(undo)

@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 /// was running. The record has digests, because a value can contain a password.
 public final class AppliedSettings {
 
+    public static final String SOURCE = "source-settings";
+
     private static final Logger LOG = LoggerFactory.getLogger(AppliedSettings.class);
 
     private final DataDirectory directory;
@@ -66,6 +68,11 @@ public final class AppliedSettings {
             // A full disk must not prevent a start.
             LOG.debug("Failed to record the applied settings: {}", ServerContext.oneLine(e));
         }
+    }
+
+    /// Called when the agent itself has changed the values in another way.
+    public void forget() {
+        applied(Map.of(), Map.of());
     }
 
     static void reportReverted(Events events, String name) {

@@ -59,6 +59,7 @@ final class ClusterMarker {
                     .ifPresent(_ -> settings.put(name, ""));
         }
         server.postgres().configure(settings);
+        new AppliedSettings(server, events, AppliedSettings.SOURCE).forget();
         String details = "The data directory is a copy from cluster " + PrintableText.of(original)
                 + ", and was detached from its nodes. Before you register it as a primary, change archive_command and restore_command and disable its subscriptions.";
         AppliedSettings.report(events, "primary_conninfo", details);

@@ -86,6 +86,7 @@ class StandbyClusterTest {
         node.configure("external_primary = '" + old.server.conninfo() + "'");
         cluster.restartAgent(node);
         cluster.await(1, TestCluster::streams);
+        assertThat(node.log()).doesNotContain("manual change");
         old.killAgent();
         old.server.stop(StopMode.FAST);
         origin.change(2, null, new Phase.Unregistered());
