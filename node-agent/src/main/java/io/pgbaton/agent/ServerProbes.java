@@ -24,6 +24,8 @@ import io.pgbaton.agent.settings.CertificateReload;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.policy.PolicySetting;
+import io.pgbaton.credentials.LiveCredentials;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The probes of the local server.
@@ -91,10 +93,8 @@ final class ServerProbes {
                         wakeUp::signal));
         writes.schedule(threads.scheduler());
         conninfo.schedule(threads.scheduler());
-        server.config()
-                .local()
-                .credentials()
-                .ifPresent(credentials -> new CertificateReload(server, credentials).schedule(threads.scheduler()));
+        Optional<LiveCredentials> credentials = server.config().local().credentials();
+        credentials.ifPresent(live -> new CertificateReload(server, live).schedule(threads.scheduler()));
     }
 
     /// Must not run on the startup path, where it would delay the first renewal of the lease.

@@ -4,6 +4,7 @@ import io.pgbaton.agent.concurrent.LogThrottle;
 import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.NodeMode;
 import io.pgbaton.agent.decide.StartRight;
+import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
@@ -21,7 +22,6 @@ import io.pgbaton.agent.state.StateFileException;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,8 +111,9 @@ final class Detachment {
 
     private void handOver(Assignment assignment) throws IOException, SQLException {
         ClusterView view = assignment.view();
+        Observation last = server.observer().last();
         // A former primary that returns to a detached cluster must stay read-only.
-        if (server.observer().last().role() == Role.PRIMARY
+        if (last.role() == Role.PRIMARY
                 && view.isPrimary(assignment.self())
                 && cluster.durable().current().mayWrite(view.term())) {
             DurableFiles.delete(signal);
@@ -122,17 +123,13 @@ final class Detachment {
             settings.handOver(assignment);
             PatroniHandover.returnSettings(server);
         }
-        DurableFiles.replace(marker, isDown() ? "stopped" : cluster.leases().boot());
-    }
-
-    private boolean isDown() {
-        ServerState state = server.observer().last().state();
-        return state == ServerState.STOPPED || state == ServerState.CRASHED;
+        DurableFiles.replace(
+                marker, last.isDown() ? "stopped" : cluster.leases().boot());
     }
 
     private void start(boolean wasUnconfirmed) throws IOException, SQLException {
         boolean unconfirmed = wasUnconfirmed;
-        if (isDown()
+        if (server.observer().last().isDown()
                 && !server.state().isRebuildIncomplete()
                 && !cluster.durable().current().keptStopped()) {
             if (!Files.exists(signal)) {

@@ -12,9 +12,8 @@ import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.AgentReport.StandbyClusterRole;
 import io.pgbaton.contracts.report.Role;
-import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -63,18 +62,15 @@ public final class StandbyCluster {
     }
 
     /// Returns null unless this node follows an external source.
-    public AgentReport.@Nullable StandbyClusterRole role() {
-        return source().map(source -> leads(
-                                source,
-                                server.directory()
-                                        .autoConf()
-                                        .get("primary_conninfo")
-                                        .orElse(""))
-                        ? source.primary()
-                                .map(_ -> AgentReport.StandbyClusterRole.LEADER)
-                                .orElse(AgentReport.StandbyClusterRole.ARCHIVE_LEADER)
-                        : AgentReport.StandbyClusterRole.FOLLOWER)
-                .orElse(null);
+    public @Nullable StandbyClusterRole role() {
+        AgentConfig.ExternalSource source = source().orElse(null);
+        if (source == null) {
+            return null;
+        }
+        StandbyClusterRole leader =
+                source.primary().isPresent() ? StandbyClusterRole.LEADER : StandbyClusterRole.ARCHIVE_LEADER;
+        String upstream = server.directory().autoConf().get("primary_conninfo").orElse("");
+        return leads(source, upstream) ? leader : StandbyClusterRole.FOLLOWER;
     }
 
     private static boolean leads(AgentConfig.ExternalSource source, String primaryConninfo) {
@@ -93,10 +89,9 @@ public final class StandbyCluster {
             return;
         }
         Observation last = server.observer().last();
-        boolean down = last.state() == ServerState.STOPPED || last.state() == ServerState.CRASHED;
-        if ((down || last.runsAs(Role.STANDBY)) && System.nanoTime() - checkedAt >= INTERVAL_NANOS) {
+        if ((last.isDown() || last.runsAs(Role.STANDBY)) && System.nanoTime() - checkedAt >= INTERVAL_NANOS) {
             try {
-                update(source.get(), down);
+                update(source.get(), last.isDown());
             } catch (SQLException | IOException e) {
                 warnings.failed(LOG, "follow the external source", e);
             }

@@ -52,7 +52,7 @@ public record SettingPlan(Map<String, String> required, List<String> removed) {
                     SYNCHRONIZED_SLOTS,
                     String.join(", ", SlotPlan.synchronizedSlots(assignment.view(), assignment.self(), listed, false)));
         } else if (!external && server.usesMemberSlot()) {
-            // Otherwise the slot on its upstream would retain WAL for nobody.
+            // Otherwise the slot on its upstream would retain WAL without a reader.
             required.put(SLOT_NAME, SlotPlan.nameFor(assignment.self()));
         }
         return new SettingPlan(required, List.of());

@@ -27,6 +27,10 @@ public record Observation(
         return state == ServerState.RUNNING && role == expected;
     }
 
+    public boolean isDown() {
+        return state == ServerState.STOPPED || state == ServerState.CRASHED;
+    }
+
     public boolean streams() {
         return state == ServerState.RUNNING
                 && status != null

@@ -40,7 +40,7 @@ public final class AgentHttp implements AutoCloseable {
     private boolean servesHealth;
     private final List<HttpListener> listeners = new ArrayList<>();
 
-    /// The data sources of the endpoints.
+    /// The data sources of the endpoints. A witness has no `consent`, because it takes no part in provisional terms.
     public record Sources(
             Supplier<AgentNodeStatus> nodeStatus,
             Supplier<AgentKafka.Statistics> kafkaMetrics,
@@ -49,19 +49,7 @@ public final class AgentHttp implements AutoCloseable {
             Reachability reachability,
             Predicate<Term> votesFor,
             Optional<Function<TermMessage.Request, TermMessage.Response>> consent,
-            Map<String, PeerQuery.Handler> queries) {
-
-        /// For a witness, which takes no part in provisional terms.
-        public Sources(
-                Supplier<AgentNodeStatus> nodeStatus,
-                Supplier<AgentKafka.Statistics> kafkaMetrics,
-                DataDirectory directory,
-                LeaseState leases,
-                Reachability reachability,
-                Predicate<Term> votesFor) {
-            this(nodeStatus, kafkaMetrics, directory, leases, reachability, votesFor, Optional.empty(), Map.of());
-        }
-    }
+            Map<String, PeerQuery.Handler> queries) {}
 
     public AgentHttp(AgentConfig config, Optional<FleetTls> tls, Sources sources) {
         this.local = config.local();

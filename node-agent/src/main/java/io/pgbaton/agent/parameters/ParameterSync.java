@@ -16,6 +16,7 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class ParameterSync {
             int attempt,
             long revision,
             String serverStart,
-            long edited,
+            FileTime edited,
             List<String> pendingRestart) {}
 
     /// `publish` sends a heartbeat and then the node's description.
@@ -73,11 +74,7 @@ public final class ParameterSync {
                 task.attempt(),
                 view.policy().managedState().parameters().revision(),
                 serverStart(),
-                server.directory()
-                        .path()
-                        .resolve("postgresql.auto.conf")
-                        .toFile()
-                        .lastModified(),
+                server.directory().autoConf().lastModified(),
                 current().map(ServerVitals::pendingRestart).orElse(List.of()));
         if (inputs.equals(processed)) {
             return;

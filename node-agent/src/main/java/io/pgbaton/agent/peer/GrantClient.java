@@ -99,7 +99,7 @@ public final class GrantClient implements Runnable, GrantSender.Listener {
     /// primary about 200 ms of its lease.
     public void warmUp() {
         GrantMessage.Request request = new GrantMessage.Request(
-                config.node().cluster(), Term.NONE, 0, config.node().id(), "rehearsal", boot, 0, null);
+                config.node().cluster(), Term.NONE, 0, config.node().id(), "rehearsal", boot, 0, null, null, null);
         String body = new String(JsonCodec.write(request), StandardCharsets.UTF_8);
         if (config.local().secret().isSet()) {
             config.local().secret().verifies("", GrantMessage.PATH, body);

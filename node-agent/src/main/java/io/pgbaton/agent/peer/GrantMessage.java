@@ -50,18 +50,6 @@ public final class GrantMessage {
                 throw new IllegalArgumentException("leaseMillis is out of range");
             }
         }
-
-        public Request(
-                ClusterId cluster,
-                Term term,
-                long view,
-                NodeId from,
-                @Nullable String nonce,
-                @Nullable String boot,
-                long number,
-                @Nullable PrimaryPosition position) {
-            this(cluster, term, view, from, nonce, boot, number, position, null, null);
-        }
     }
 
     /// A grant response. Its signature covers the path, the request body and the response body.

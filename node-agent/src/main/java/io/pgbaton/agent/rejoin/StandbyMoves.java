@@ -1,7 +1,6 @@
 package io.pgbaton.agent.rejoin;
 
 import io.pgbaton.agent.access.PasswordRotation;
-import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RejoinRecord;
 import io.pgbaton.agent.decide.StandbyDiagnosis;
@@ -178,7 +177,9 @@ public final class StandbyMoves {
                             + name(upstream));
         }
         try {
-            server.directory().autoConf().set(server.streaming().toFollow(conninfo(upstream)));
+            server.directory()
+                    .autoConf()
+                    .set(server.streaming().toFollow(server.streaming().conninfoOf(cluster.view(), upstream)));
             Postgres.Outcome reloaded = server.postgres().reload();
             return reloaded.done() ? MoveResult.DONE : MoveResult.failed(reloaded.message());
         } catch (IOException e) {
@@ -224,10 +225,6 @@ public final class StandbyMoves {
         } catch (SQLException | IOException e) {
             return MoveResult.failed(ServerContext.oneLine(e));
         }
-    }
-
-    private Conninfo conninfo(NodeId node) throws IOException {
-        return server.streaming().conninfoOf(cluster.view(), node);
     }
 
     private String name(NodeId node) {

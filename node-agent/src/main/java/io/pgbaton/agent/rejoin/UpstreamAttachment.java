@@ -39,10 +39,7 @@ record UpstreamAttachment(ServerContext server, ClusterContext cluster, Upstream
 
     MoveResult attach(TimelineComparison.Plan plan, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(plan.upstream());
-        if (server.replication().slots()
-                && scope.call(() -> upstreams.createSlot(
-                                upstream, server.streaming().slot()))
-                        .isEmpty()) {
+        if (!ensureSlot(upstream, scope)) {
             return MoveResult.PREEMPTED;
         }
         server.postgres().configure(server.streaming().toFollow(upstream));
@@ -82,10 +79,7 @@ record UpstreamAttachment(ServerContext server, ClusterContext cluster, Upstream
     /// Like [#attach], for a server that does not accept connections yet. Writes the configuration file directly.
     MoveResult attachAtStart(NodeId node, MoveScope scope) throws SQLException, IOException {
         Conninfo upstream = conninfo(node);
-        if (server.replication().slots()
-                && scope.call(() -> upstreams.createSlot(
-                                upstream, server.streaming().slot()))
-                        .isEmpty()) {
+        if (!ensureSlot(upstream, scope)) {
             return MoveResult.PREEMPTED;
         }
         server.directory().autoConf().set(server.streaming().toFollow(upstream));
@@ -106,14 +100,14 @@ record UpstreamAttachment(ServerContext server, ClusterContext cluster, Upstream
             boolean ended = Pause.until(
                     () -> scope.isCancelled()
                             || isReceivingFrom(server.observer().observe(), upstream, timeline)
-                            || isDown(),
+                            || server.observer().last().isDown(),
                     timeout,
                     20);
             Observation last = server.observer().last();
             if (scope.isCancelled()) {
                 return MoveResult.PREEMPTED;
             }
-            if (isDown()) {
+            if (last.isDown()) {
                 return MoveResult.failed("PostgreSQL stopped before it started streaming");
             }
             if (ended) {
@@ -130,15 +124,17 @@ record UpstreamAttachment(ServerContext server, ClusterContext cluster, Upstream
         }
     }
 
-    private boolean isDown() {
-        ServerState state = server.observer().last().state();
-        return state == ServerState.STOPPED || state == ServerState.CRASHED;
-    }
-
     MoveResult adopt(ClusterView view) {
         cluster.durable().change(standing -> standing.adopt(view.term(), view.version()));
         cluster.heartbeats().publish();
         return MoveResult.DONE;
+    }
+
+    /// Returns false if the move is canceled first.
+    private boolean ensureSlot(Conninfo upstream, MoveScope scope) throws SQLException, IOException {
+        String slot = server.streaming().slot();
+        return !server.replication().slots()
+                || scope.call(() -> upstreams.createSlot(upstream, slot)).isPresent();
     }
 
     private static boolean isReceivingFrom(Observation observation, Conninfo upstream, Optional<Timeline> timeline) {

@@ -7,8 +7,6 @@ import io.pgbaton.agent.postgres.SettingOverride;
 import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.agent.report.Events;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -51,7 +49,7 @@ final class InheritedSettingsRepair {
     ///
     /// @param generation changes with each reload; null during a change of primary, which reloads often
     void check(SessionSupplier session, @Nullable String generation) throws IOException, SQLException {
-        FileTime lastModified = lastModified();
+        FileTime lastModified = server.directory().autoConf().lastModified();
         if (System.nanoTime() - retryAt < 0) {
             return;
         }
@@ -90,11 +88,6 @@ final class InheritedSettingsRepair {
         }
         lastReload = reload;
         lastChecked = null;
-    }
-
-    private FileTime lastModified() throws IOException {
-        Path file = server.directory().path().resolve("postgresql.auto.conf");
-        return Files.exists(file) ? Files.getLastModifiedTime(file) : FileTime.fromMillis(0);
     }
 
     private void report(List<SettingOverride> overruled) {

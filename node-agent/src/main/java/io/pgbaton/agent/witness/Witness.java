@@ -106,7 +106,9 @@ public final class Witness implements AutoCloseable {
                         unusedDirectory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
-                        decisions::votesFor));
+                        decisions::votesFor,
+                        Optional.empty(),
+                        Map.of()));
     }
 
     public void start() {

@@ -75,7 +75,9 @@ final class ServedNode implements AutoCloseable {
                         new DataDirectory(directory.resolve("data")),
                         leases,
                         new Reachability(config, new PeerHttp(config, tls), decisions, leases),
-                        decisions::votesFor));
+                        decisions::votesFor,
+                        Optional.empty(),
+                        Map.of()));
         http.start();
     }
 
@@ -129,6 +131,8 @@ final class ServedNode implements AutoCloseable {
                         "nonce " + number,
                         "a/1/b",
                         number,
+                        null,
+                        null,
                         null)),
                 StandardCharsets.UTF_8);
     }

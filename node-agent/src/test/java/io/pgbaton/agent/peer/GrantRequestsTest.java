@@ -42,6 +42,6 @@ class GrantRequestsTest {
     private boolean isNew(@Nullable String boot, long number) {
         assertThat(boot == null || Boot.of(boot).isPresent()).isTrue();
         return requests.isNew(new GrantMessage.Request(
-                new ClusterId("c"), new Term(1), 1, new NodeId(1), "nonce", boot, number, null));
+                new ClusterId("c"), new Term(1), 1, new NodeId(1), "nonce", boot, number, null, null, null));
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each change of mode, with one standby whose host is up and one whose host is down at that moment. The slot `other`
-/// belongs to somebody else.
+/// does not belong to pgbaton.
 @RealCluster
 @Tag("patroni")
 class ModeTransitionsTest {

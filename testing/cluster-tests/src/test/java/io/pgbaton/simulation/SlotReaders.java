@@ -13,7 +13,7 @@ public record SlotReaders(SimulatedCluster cluster) {
     /// to stream from it, or be a copy that its agent advances.
     public void check() {
         if (!cluster.reaches(_ -> orphan().isEmpty(), Duration.ofSeconds(15))) {
-            throw new Violation("R3: " + orphan().orElseThrow() + ", which nobody reads: " + cluster.condition());
+            throw new Violation("R3: " + orphan().orElseThrow() + ", which has no reader:  " + cluster.condition());
         }
     }
 
