@@ -38,6 +38,7 @@ final class AgentProgram {
             "slf4j-jdk14",
             "jackson",
             "jspecify",
+            "snakeyaml",
             "vertx-core",
             "netty",
             "node-agent");
