@@ -24,7 +24,7 @@ record StaleLockFiles(DataDirectory directory) {
     void repair() throws IOException {
         DataDirectory.Postmaster recorded = directory.postmaster().orElse(null);
         if (recorded != null) {
-            repair(Path.of(recorded.socketDirectory(), ".s.PGSQL." + recorded.port() + ".lock"));
+            repair(Path.of(recorded.socketDirectory(), socketLock(recorded)));
         }
         repair(Path.of("postmaster.pid"));
     }
@@ -44,13 +44,27 @@ record StaleLockFiles(DataDirectory directory) {
         if (lines.isEmpty() || !lines.getFirst().matches("-?\\d{1,10}")) {
             return Files.deleteIfExists(file);
         }
-        String program = ProcessFiles.read(Long.parseLong(lines.getFirst()), "comm");
-        if (program.isEmpty() || program.startsWith("post")) {
+        if (!isReused(Long.parseLong(lines.getFirst()), file)) {
             return false;
         }
         // The file stays, so that PostgreSQL still checks whether its shared memory is in use.
         lines.set(0, UNUSED_PID);
         Files.write(file, lines, StandardCharsets.ISO_8859_1);
         return true;
+    }
+
+    /// A PostgreSQL process can hold only the PID file of its own directory, and the sockets of its own port.
+    private static boolean isReused(long pid, Path lock) throws IOException {
+        String program = ProcessFiles.read(pid, "comm");
+        Path home = Path.of("/proc", Long.toString(pid), "cwd");
+        DataDirectory.Postmaster other = new DataDirectory(home).postmaster().orElse(null);
+        if (!program.startsWith("post") || other == null) {
+            return !program.isEmpty() && !program.startsWith("post");
+        }
+        return !Files.isSameFile(home.resolve("postmaster.pid"), lock) && !lock.endsWith(socketLock(other));
+    }
+
+    private static String socketLock(DataDirectory.Postmaster server) {
+        return ".s.PGSQL." + server.port() + ".lock";
     }
 }

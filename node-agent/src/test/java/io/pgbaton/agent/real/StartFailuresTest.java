@@ -23,7 +23,8 @@ class StartFailuresTest {
         Path data = second.server.dataDirectory();
         Path socketLock = data.resolveSibling(".s.PGSQL." + second.server.port() + ".lock");
 
-        for (String content : List.of("", "\0".repeat(80))) {
+        // The last is the PID of another server on this host.
+        for (String content : List.of("", "\0".repeat(80), first.postmasterPid() + "\n")) {
             second.killHost();
             Files.writeString(data.resolve("postmaster.pid"), content);
             Files.writeString(socketLock, content);
