@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// A fluent builder for the state of node 2 in a three-node cluster.
 public record Situations(
@@ -246,12 +247,16 @@ public record Situations(
     }
 
     static MoveSituation.Server serverOf(
-            ServerState state, Role role, SystemId system, MoveSituation.Upstream upstream) {
+            ServerState state, @Nullable Role role, @Nullable SystemId system, MoveSituation.Upstream upstream) {
         return serverOf(state, role, system, upstream, true);
     }
 
     static MoveSituation.Server serverOf(
-            ServerState state, Role role, SystemId system, MoveSituation.Upstream upstream, boolean responsive) {
+            ServerState state,
+            @Nullable Role role,
+            @Nullable SystemId system,
+            MoveSituation.Upstream upstream,
+            boolean responsive) {
         return new MoveSituation.Server(state, role, system, upstream, responsive, false);
     }
 
@@ -266,8 +271,8 @@ public record Situations(
             long answered,
             boolean mayClone,
             long fencedAgo,
-            RequestId cloned,
-            String installation) {
+            @Nullable RequestId cloned,
+            @Nullable String installation) {
         return new MoveSituation.AgentHistory(
                 caughtUp, incomplete, answered, mayClone, fencedAgo, cloned, installation, null);
     }

@@ -22,12 +22,13 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each change of mode, with one standby whose host is up and one whose host is down at that moment. The slot `other`
 /// does not belong to pgbaton.
-@RealCluster
 @Tag("patroni")
 class ModeTransitionsTest {
 
@@ -43,13 +44,20 @@ class ModeTransitionsTest {
             .with(new PolicyDefaults(3_000, 0.01, 1 << 20, 0, true))
             .with(ManagedState.NONE.with(new PolicyOverrides(Map.of("permanent_slots", "barman"), null)));
 
-    private TestCluster cluster;
+    private final KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
+    private final TestCluster cluster = new TestCluster(broker);
     private TestNode primary;
     private TestNode up;
     private TestNode down;
 
-    private void start(TestCluster empty) {
-        cluster = empty;
+    @AfterEach
+    void stop() {
+        cluster.close();
+        broker.close();
+    }
+
+    @BeforeEach
+    void start() {
         cluster.policy = MANAGED;
         primary = cluster.primary(1, WITH_SLOTS);
         up = cluster.standby(2, WITH_SLOTS);
@@ -60,8 +68,7 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void detachAndAttach(TestCluster empty) throws IOException {
-        start(empty);
+    void detachAndAttach() throws IOException {
         down.killHost();
         detach(primary, up);
         assertThat(up.server.query(SLOTS))
@@ -90,8 +97,7 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void detachedPrimaryIsReadOnlyWhileAnotherServerIsSilent(TestCluster empty) throws IOException {
-        start(empty);
+    void detachedPrimaryIsReadOnlyWhileAnotherServerIsSilent() throws IOException {
         detach(primary, up, down);
         down.killHost();
 
@@ -107,8 +113,7 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void demotionAndPromotion(TestCluster empty) {
-        start(empty);
+    void demotionAndPromotion() {
         try (PostgresServer source = PostgresServer.in(TestDirectories.temporary("source"))) {
             source.cloneFrom(primary.server);
             source.start();
@@ -137,8 +142,7 @@ class ModeTransitionsTest {
     }
 
     @Test
-    void manualChangesAreRevertedAndReported(TestCluster empty) {
-        start(empty);
+    void manualChangesAreRevertedAndReported() {
         down.killAgent();
         for (TestNode standby : List.of(up, down)) {
             standby.set("wal_receiver_timeout = '1h'");
@@ -161,36 +165,31 @@ class ModeTransitionsTest {
 
     @Test
     void kafkaOutageAndProvisionalTerm() {
-        try (KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
-                TestCluster own = new TestCluster(broker)) {
-            start(own);
-            // A standalone primary keeps its lease while the standbys restart.
-            cluster.unelectable.addAll(List.of(up.id, down.id));
-            cluster.policy = MANAGED.with(new ClusterPolicy.Lease(30_000, List.of(), true, 0));
-            cluster.change(1, 1, new Phase.Steady());
-            cluster.await(1, beat -> beat.standing().view() == cluster.version());
-            broker.kill();
-            up.killAgent();
-            down.killHost();
-            List.of(up, down).forEach(TestNode::startAgent);
-            awaitRepairs();
+        // A standalone primary keeps its lease while the standbys restart.
+        cluster.unelectable.addAll(List.of(up.id, down.id));
+        cluster.policy = MANAGED.with(new ClusterPolicy.Lease(30_000, List.of(), true, 0));
+        cluster.change(1, 1, new Phase.Steady());
+        cluster.await(1, beat -> beat.standing().view() == cluster.version());
+        broker.kill();
+        up.killAgent();
+        down.killHost();
+        List.of(up, down).forEach(TestNode::startAgent);
+        awaitRepairs();
 
-            primary.server.killPostmaster();
-            primary.awaitLogged("This node is the primary in term 2");
-            awaitRepairs();
+        primary.server.killPostmaster();
+        primary.awaitLogged("This node is the primary in term 2");
+        awaitRepairs();
 
-            broker.start();
-            cluster.await(1, beat -> beat.standing().term().equals(new Term(2)));
-            down.killHost();
-            cluster.awaitSteady(1, new Term(2));
-            down.startAgent();
-            awaitRepairs();
-        }
+        broker.start();
+        cluster.await(1, beat -> beat.standing().term().equals(new Term(2)));
+        down.killHost();
+        cluster.awaitSteady(1, new Term(2));
+        down.startAgent();
+        awaitRepairs();
     }
 
     @Test
-    void patroniHandsBackTheServers(TestCluster empty) throws IOException {
-        start(empty);
+    void patroniHandsBackTheServers() throws IOException {
         detach(primary, up, down);
         down.killHost();
         Process patroni = new ProcessBuilder("bash", "-c", "exec -a patroni cat").start();
