@@ -56,12 +56,14 @@ record StaleLockFiles(DataDirectory directory) {
     /// A PostgreSQL process can hold only the PID file of its own directory, and the sockets of its own port.
     private static boolean isReused(long pid, Path lock) throws IOException {
         String program = ProcessFiles.read(pid, "comm");
+        if (!program.startsWith("post")) {
+            return !program.isEmpty();
+        }
         Path home = Path.of("/proc", Long.toString(pid), "cwd");
         DataDirectory.Postmaster other = new DataDirectory(home).postmaster().orElse(null);
-        if (!program.startsWith("post") || other == null) {
-            return !program.isEmpty() && !program.startsWith("post");
-        }
-        return !Files.isSameFile(home.resolve("postmaster.pid"), lock) && !lock.endsWith(socketLock(other));
+        return other != null
+                && !Files.isSameFile(home.resolve("postmaster.pid"), lock)
+                && !lock.endsWith(socketLock(other));
     }
 
     private static String socketLock(DataDirectory.Postmaster server) {

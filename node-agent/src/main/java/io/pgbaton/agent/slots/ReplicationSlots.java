@@ -133,8 +133,9 @@ public final class ReplicationSlots {
         if (!plan.owned().equals(owned)) {
             DurableFiles.replace(ledger, String.join("\n", plan.owned()));
         }
+        Lsn replayed = status.wal().replayed();
         Optional<Conninfo> source = LogicalSlotCopies.steadyPrimary(server);
-        if (source.isPresent() && !plan.copies().isEmpty() && status.wal().replayed() instanceof Lsn replayed) {
+        if (source.isPresent() && !plan.copies().isEmpty() && replayed != null) {
             copy(PhysicalCopyPlan.of(
                     plan.copies(),
                     SlotRow.physicalOf(primary.query(source.get(), SlotRow::list)),

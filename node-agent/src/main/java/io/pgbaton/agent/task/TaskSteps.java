@@ -79,10 +79,8 @@ public final class TaskSteps {
 
     /// Returns the time between checks, which is short while an operation waits for a step.
     public long pollMillis() {
-        return server.assignment().view().policy().managedState().task() instanceof OperationTask task
-                        && task.work() != null
-                ? 0
-                : 1_000;
+        OperationTask task = server.assignment().view().policy().managedState().task();
+        return task != null && task.work() != null ? 0 : 1_000;
     }
 
     public void update() {

@@ -7,7 +7,6 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.AgentReport;
-import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.postgres.SimulatedPostgres;
 import java.util.HashMap;
@@ -69,10 +68,10 @@ final class SimulatedDetachment {
             if (peer != null
                     && peer.program().isRunning()
                     && env.world().network().carries(env.host().address(), address)
-                    && env.world().network().carries(address, env.host().address())
-                    && peer.lastHeartbeat() instanceof Heartbeat heartbeat
-                    && peer.terms().report() instanceof AgentReport report) {
-                peers.put(member.node(), new StartRight.Peer(report.detached(), heartbeat));
+                    && env.world().network().carries(address, env.host().address())) {
+                AgentReport report = peer.terms().report();
+                peers.put(
+                        member.node(), new StartRight.Peer(report != null && report.detached(), peer.lastHeartbeat()));
             }
         }
         StartRight right = StartRight.of(assignment, new Timeline(server.files().timeline), peers);
