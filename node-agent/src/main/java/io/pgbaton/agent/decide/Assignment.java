@@ -7,7 +7,6 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Term;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,9 +72,5 @@ public record Assignment(NodeMode mode, ClusterView view, NodeId self) {
     /// Whether that primary is not being changed.
     public boolean isSteady() {
         return hasPrimary() && view.phase() instanceof Phase.Steady;
-    }
-
-    public Optional<NodeId> otherPrimary() {
-        return view.primary().filter(node -> !node.equals(self));
     }
 }

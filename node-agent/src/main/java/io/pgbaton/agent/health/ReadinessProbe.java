@@ -55,7 +55,7 @@ public final class ReadinessProbe {
             if (last.state() == ServerState.RUNNING
                     && last.status() != null
                     && server.assignment().mode().controlsServer()) {
-                current = session.query(connection -> ReadinessQuery.run(connection, hostFacts(connection)));
+                current = session.poll(connection -> ReadinessQuery.run(connection, hostFacts(connection)));
                 server.observer().promotionBlocker(current.promotionBlocker());
             }
         } finally {

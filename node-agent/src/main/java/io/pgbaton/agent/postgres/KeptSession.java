@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A session that stays open between queries, because a login costs more than they do. It also keeps working after the
 /// agent's role was locked out.
-public final class KeptSession implements AutoCloseable {
+public final class KeptSession {
 
     private static final int VALIDATION_SECONDS = 5;
 
@@ -33,11 +33,19 @@ public final class KeptSession implements AutoCloseable {
         return query.run(get());
     }
 
+    /// Like [#query], for a periodic read. It saves the test of the connection unless the query fails.
+    public synchronized <T> T poll(SessionQuery<T> query) throws SQLException {
+        try {
+            return query.run(get());
+        } catch (SQLException _) {
+            return query(query);
+        }
+    }
+
     public boolean isOpen() {
         return connection != null;
     }
 
-    @Override
     public synchronized void close() {
         Sessions.discard(connection);
         connection = null;

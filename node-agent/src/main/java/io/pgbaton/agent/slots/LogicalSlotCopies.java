@@ -124,7 +124,7 @@ public final class LogicalSlotCopies {
     /// Returns the primary's connection string, if this node is streaming and no change of primary is in progress.
     static Optional<Conninfo> steadyPrimary(ServerContext server) throws IOException {
         Assignment assignment = server.assignment();
-        Optional<NodeId> primary = assignment.otherPrimary();
+        Optional<NodeId> primary = assignment.view().primary().filter(node -> !node.equals(assignment.self()));
         return primary.isPresent()
                         && assignment.isSteady()
                         && server.observer().last().streams()

@@ -120,7 +120,7 @@ public final class ReplicationSlots {
             inactiveSince.clear();
             return;
         }
-        List<SlotRow> rows = session.query(SlotRow::list);
+        List<SlotRow> rows = session.poll(SlotRow::list);
         Set<String> owned = Files.exists(ledger) ? Set.copyOf(Files.readAllLines(ledger)) : Set.of();
         List<SlotPlan.Slot> slots = observe(rows, status.role());
         SlotPlan plan = SlotPlan.of(
