@@ -16,7 +16,6 @@ import io.pgbaton.agent.failover.LeaseFileRefresh;
 import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.guard.GuardedLeaseStore;
 import io.pgbaton.agent.health.Observer;
-import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.hooks.RoleHooks;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
@@ -30,6 +29,7 @@ import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.patroni.PatroniHandover;
+import io.pgbaton.agent.patroni.PatroniProcess;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
@@ -41,6 +41,7 @@ import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.provisional.ProvisionalPrimary;
 import io.pgbaton.agent.provisional.TermExchange;
+import io.pgbaton.agent.readiness.ReadinessWatch;
 import io.pgbaton.agent.report.ChildNodes;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.GuardJournal;
@@ -74,6 +75,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +107,7 @@ final class Agent implements AutoCloseable {
     private final PatroniHandover patroni;
     private final KeptSession session;
     private final ReplicationSlots slots;
-    private final ReadinessProbe readiness;
+    private final ReadinessWatch readiness;
     private final ParameterSync parameters;
     private final TaskSteps tasks;
     private final FitnessWatch fitness;
@@ -144,10 +146,12 @@ final class Agent implements AutoCloseable {
         this.peers = new PeerHttp(config, tls);
         this.activeAgent = new ActiveAgentCheck(peers, decisions, leases, boot, this::describe);
         leases.setActiveCheck(activeAgent::isActive);
+        BooleanSupplier findsPatroni =
+                () -> PatroniProcess.managing(directory.path()).isPresent();
         this.probes = new ServerProbes(
                 prepared,
                 state,
-                new Assignments(config, state, decisions, leases),
+                new Assignments(config.server().external().isPresent(), state, decisions, leases, findsPatroni),
                 () -> leases.facts()
                         .view()
                         .map(view -> view.policy().overrides())
@@ -156,7 +160,7 @@ final class Agent implements AutoCloseable {
         this.observer = server.observer();
         this.session = new KeptSession(server::connect);
         this.slots = new ReplicationSlots(server, session);
-        this.readiness = new ReadinessProbe(server, session);
+        this.readiness = new ReadinessWatch(server, session);
         this.patroni = new PatroniHandover(server, this::knownView, this::describe);
         this.tasks = new TaskSteps(server, session, peers, this::describe);
         this.fitness = new FitnessWatch(server, decisions, session, readiness, peers, tasks, this::describe);

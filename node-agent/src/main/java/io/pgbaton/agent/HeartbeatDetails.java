@@ -3,12 +3,12 @@ package io.pgbaton.agent;
 import io.pgbaton.agent.control.StandbyCluster;
 import io.pgbaton.agent.fitness.FitnessWatch;
 import io.pgbaton.agent.health.Observer;
-import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.parameters.ParameterSync;
 import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.pooler.PgBouncerControl;
+import io.pgbaton.agent.readiness.ReadinessWatch;
 import io.pgbaton.agent.report.HeartbeatPublisher;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.StateDirectory;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The details that the agent of a server adds to its heartbeats and node descriptions.
 record HeartbeatDetails(
         Observer serverObserver,
-        ReadinessProbe readinessProbe,
+        ReadinessWatch readinessWatch,
         ParameterSync parameterSync,
         FitnessWatch fitnessWatch,
         Optional<PgBouncerControl> pgBouncer,
@@ -46,7 +46,7 @@ record HeartbeatDetails(
 
     @Override
     public @Nullable Readiness readiness() {
-        return readinessProbe.readiness();
+        return readinessWatch.readiness();
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.pgbaton.agent.access;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.ServerSettings;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.ClientAccess;
@@ -42,7 +42,7 @@ public record ManagedAccess(
             throws SQLException {
         Map<String, Set<String>> groups = new TreeMap<>();
         for (String role : rolesOf(server.config(), view)) {
-            groups.put(role, Set.copyOf(Sql.column(connection, GROUPS, role)));
+            groups.put(role, Set.copyOf(Jdbc.column(connection, GROUPS, role)));
         }
         return new ManagedAccess(
                 server, view, ServerSettings.read(connection, server.directory().path()), groups);

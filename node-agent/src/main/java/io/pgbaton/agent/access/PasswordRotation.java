@@ -7,10 +7,10 @@ import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.PeerQuery;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.PasswordHistory;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.tls.ClusterSecret;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
@@ -133,7 +133,7 @@ public record PasswordRotation(ServerContext server, PeerHttp peers, ClusterView
         try (Connection connection = connectToChange(role)) {
             connection.setAutoCommit(false);
             if (server.directory().version().major() == 15 && !isSuperuser(connection)) {
-                var _ = Sql.column(
+                var _ = Jdbc.column(
                         connection,
                         "SELECT pgbaton_agent.set_password(?)::text",
                         PasswordUtil.encodeScramSha256(password.toCharArray()));
@@ -149,7 +149,7 @@ public record PasswordRotation(ServerContext server, PeerHttp peers, ClusterView
     }
 
     private static boolean isSuperuser(Connection connection) throws SQLException {
-        return Sql.setting(connection, "is_superuser").equals("on");
+        return Jdbc.setting(connection, "is_superuser").equals("on");
     }
 
     private static String randomPassword() {

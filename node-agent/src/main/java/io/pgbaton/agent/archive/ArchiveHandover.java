@@ -2,8 +2,8 @@ package io.pgbaton.agent.archive;
 
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.SessionSupplier;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.ArchiveQueue;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
@@ -164,7 +164,7 @@ public final class ArchiveHandover {
     }
 
     private static String archiveMode(Connection connection) throws SQLException {
-        return Sql.setting(connection, "archive_mode");
+        return Jdbc.setting(connection, "archive_mode");
     }
 
     private void reportGap(String problem) {

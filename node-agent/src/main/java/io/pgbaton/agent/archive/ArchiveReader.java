@@ -2,11 +2,11 @@ package io.pgbaton.agent.archive;
 
 import io.pgbaton.agent.clone.BackupTool;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
 import io.pgbaton.agent.postgres.SettingOverrideRules;
 import io.pgbaton.agent.postgres.ShellWords;
-import io.pgbaton.agent.postgres.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class ArchiveReader {
     }
 
     private static String restoreCommand(ServerContext server, Connection connection) throws SQLException {
-        String configured = SettingOverrideRules.unfiltered(Sql.setting(connection, "restore_command"));
+        String configured = SettingOverrideRules.unfiltered(Jdbc.setting(connection, "restore_command"));
         return configured.isBlank()
                 ? server.replication()
                         .cloning()

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.archive;
 
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ record ArchiverStatus(String lastArchived, String lastFailed, long failures, boo
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
 
     static ArchiverStatus query(Connection connection) throws SQLException {
-        return Sql.row(
+        return Jdbc.row(
                 connection,
                 """
                         SELECT coalesce(last_archived_wal, ''), coalesce(last_failed_wal, ''), failed_count,

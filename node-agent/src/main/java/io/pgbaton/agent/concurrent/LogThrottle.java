@@ -1,6 +1,6 @@
 package io.pgbaton.agent.concurrent;
 
-import io.pgbaton.agent.move.ServerContext;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.slf4j.Logger;
 
@@ -14,7 +14,8 @@ public final class LogThrottle {
 
     /// Logs "Failed to `purpose`" with the cause, if that message is due.
     public void failed(Logger log, String purpose, Exception cause) {
-        String reason = ServerContext.oneLine(cause);
+        String message = cause instanceof SQLException ? String.valueOf(cause.getMessage()) : cause.toString();
+        String reason = message.lines().findFirst().orElse("");
         if (isDue(reason)) {
             log.warn("Failed to {}: {}", purpose, reason);
         }

@@ -5,10 +5,10 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.RequestedCheckpoint;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -94,7 +94,7 @@ final class ServiceActions {
         if (!ended.done()) {
             return ended;
         }
-        Postgres.Outcome started = RequiredSettings.start(server, cluster, Map.of(), START_TIMEOUT);
+        Postgres.Outcome started = ManagedParameters.start(server, cluster, Map.of(), START_TIMEOUT);
         server.observer().observe();
         return started.done() ? Postgres.Outcome.done("server restarted" + ended.message()) : started;
     }

@@ -6,12 +6,12 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.NodeMode;
 import io.pgbaton.agent.decide.StandbyClusterRules;
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.move.ReplicationSettings;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.AppliedSettings;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.report.AgentReport.StandbyClusterRole;
 import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
@@ -131,7 +131,7 @@ public final class StandbyCluster {
                     .computeIfAbsent(address, _ -> new RemoteSession(server.config()))
                     .query(
                             server.config().node().at(address),
-                            connection -> Sql.column(
+                            connection -> Jdbc.column(
                                     connection,
                                     SOURCE,
                                     Boolean.toString(source.primary().isEmpty())))

@@ -2,8 +2,8 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.ServerProcesses;
-import io.pgbaton.agent.postgres.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -69,10 +69,10 @@ public final class BlockingSessions {
         lastCheckNanos = now;
         try {
             if (firstCheckTime == null) {
-                firstCheckTime = Sql.column(connection, "SELECT pg_catalog.clock_timestamp()::text")
+                firstCheckTime = Jdbc.column(connection, "SELECT pg_catalog.clock_timestamp()::text")
                         .getFirst();
             }
-            for (long pid : Sql.rows(connection, BLOCKING_PIDS, row -> row.getLong(1), firstCheckTime)) {
+            for (long pid : Jdbc.rows(connection, BLOCKING_PIDS, row -> row.getLong(1), firstCheckTime)) {
                 terminate(pid);
                 if (terminated.add(pid)) {
                     LOG.warn("Terminated the session with pid {} because it blocked the promotion: {}", pid, blocked);
@@ -87,7 +87,7 @@ public final class BlockingSessions {
     /// `pg_signal_backend` it cannot terminate other roles' sessions, and even with it not those of a superuser.
     private void terminate(long pid) {
         try {
-            Sql.execute(connection, "SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
+            Jdbc.execute(connection, "SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
         } catch (SQLException e) {
             if (processes.contains(pid)) {
                 ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);

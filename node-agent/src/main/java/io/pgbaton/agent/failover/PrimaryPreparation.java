@@ -2,9 +2,9 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.archive.ArchiveHandover;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.TargetedRecovery;
-import io.pgbaton.agent.slots.SynchronizedStandbySlots;
+import io.pgbaton.agent.settings.SynchronizedStandbySlots;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
@@ -88,7 +88,7 @@ public final class PrimaryPreparation {
     void checkpointInBackground() {
         Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
             try (Connection connection = server.postgres().connect(Duration.ofMinutes(10))) {
-                Sql.execute(connection, "CHECKPOINT");
+                Jdbc.execute(connection, "CHECKPOINT");
             } catch (SQLException e) {
                 LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
             }

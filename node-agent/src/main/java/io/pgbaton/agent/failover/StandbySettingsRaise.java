@@ -2,8 +2,8 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.settings.RequiredSettings;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,7 +37,7 @@ record StandbySettingsRaise(ServerContext server, ClusterContext cluster, Preope
         postgres.stopCleanly(STOP_TIMEOUT);
         Postgres.Outcome killed = postgres.kill(KILL_TIMEOUT);
         Duration timeout = server.timeouts().promote();
-        Postgres.Outcome started = killed.done() ? RequiredSettings.start(server, cluster, Map.of(), timeout) : killed;
+        Postgres.Outcome started = killed.done() ? ManagedParameters.start(server, cluster, Map.of(), timeout) : killed;
         if (!started.done()) {
             throw new IOException(started.message());
         }

@@ -2,9 +2,9 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.health.PlannedStatement;
+import io.pgbaton.agent.move.ReplicationSettings;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.postgres.Sql;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.contracts.id.PostgresVersion;
 import java.io.IOException;
 import java.sql.Connection;
@@ -70,7 +70,7 @@ final class WalReceivers {
     /// Sends a signal, because `pg_terminate_backend` does not handle WAL receivers, and a receiver keeps running
     /// while replay is paused. The parent check guards against pid reuse.
     private void terminate(String backendType) throws SQLException {
-        Sql.pairs(connection, PIDS, backendType).forEach((pid, own) -> {
+        Jdbc.pairs(connection, PIDS, backendType).forEach((pid, own) -> {
             Optional<ProcessHandle> postmaster =
                     ProcessHandle.of(Long.parseLong(own)).flatMap(ProcessHandle::parent);
             ProcessHandle.of(Long.parseLong(pid))

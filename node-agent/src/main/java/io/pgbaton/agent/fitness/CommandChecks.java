@@ -1,8 +1,8 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.ServerSettings;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
 import io.pgbaton.contracts.report.Role;
@@ -106,7 +106,7 @@ record CommandChecks(ServerContext server, ServerSettings settings, InstalledFil
                 .map(name -> queue.resolve(name).toFile().lastModified())
                 .filter(time -> time > 0)
                 .orElse(now);
-        String archived = Sql.column(
+        String archived = Jdbc.column(
                         connection,
                         "SELECT coalesce(extract(epoch FROM last_archived_time) * 1000, 0)::bigint FROM pg_catalog.pg_stat_archiver")
                 .getFirst();

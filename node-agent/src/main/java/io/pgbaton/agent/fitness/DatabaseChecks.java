@@ -1,10 +1,10 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
 import java.sql.Connection;
@@ -60,7 +60,7 @@ final class DatabaseChecks {
         long start = System.nanoTime();
         String own = server.config().node().conninfo().database();
         List<String> names = session.query(
-                connection -> Sql.column(
+                connection -> Jdbc.column(
                         connection,
                         "SELECT datname FROM pg_catalog.pg_database WHERE datallowconn AND NOT datistemplate AND has_database_privilege(oid, 'CONNECT')"));
         visits.keySet().retainAll(Set.copyOf(names));
@@ -128,11 +128,11 @@ final class DatabaseChecks {
 
     private static Visit read(Connection connection) throws SQLException {
         return new Visit(
-                System.nanoTime(), false, Sql.column(connection, LIBRARIES), mismatches(connection, COLLATIONS));
+                System.nanoTime(), false, Jdbc.column(connection, LIBRARIES), mismatches(connection, COLLATIONS));
     }
 
     private static List<Defect> mismatches(Connection connection, String sql) throws SQLException {
-        return Sql.column(connection, sql).stream()
+        return Jdbc.column(connection, sql).stream()
                 .map(collation -> Defect.of(
                         "collation",
                         Impact.CLIENTS,

@@ -1,11 +1,11 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.access.AccessFiles;
-import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.ServerSettings;
+import io.pgbaton.agent.readiness.ReadinessWatch;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.task.TaskSteps;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -40,7 +40,7 @@ public final class FitnessWatch {
     private final ServerContext server;
     private final DecisionLogState decisions;
     private final KeptSession session;
-    private final ReadinessProbe readiness;
+    private final ReadinessWatch readiness;
     private final ServerInspector inspector;
     private final TaskSteps tasks;
     private final Runnable publish;
@@ -57,7 +57,7 @@ public final class FitnessWatch {
             ServerContext server,
             DecisionLogState decisions,
             KeptSession session,
-            ReadinessProbe readiness,
+            ReadinessWatch readiness,
             PeerHttp peers,
             TaskSteps tasks,
             Runnable publish) {

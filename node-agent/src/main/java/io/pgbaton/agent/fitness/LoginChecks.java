@@ -3,10 +3,10 @@ package io.pgbaton.agent.fitness;
 import io.pgbaton.agent.concurrent.SharedResult;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Defect;
@@ -53,7 +53,7 @@ final class LoginChecks {
     List<Defect> ofRoles(Connection connection, Instant now) throws SQLException {
         List<Defect> defects = new ArrayList<>();
         for (String role : server.config().roles()) {
-            Sql.column(connection, EXPIRY, role).stream()
+            Jdbc.column(connection, EXPIRY, role).stream()
                     .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)))
                     .filter(end -> end.isBefore(now.plus(NOTICE_PERIOD)))
                     .forEach(end -> defects.add(Defect.of(
@@ -63,7 +63,7 @@ final class LoginChecks {
                                     + (end.isBefore(now) ? "expired at " : "expires at ") + end,
                             "extend it on the primary with ALTER ROLE ... VALID UNTIL")));
         }
-        Sql.column(connection, MISSING_PRIVILEGES)
+        Jdbc.column(connection, MISSING_PRIVILEGES)
                 .forEach(function -> defects.add(Defect.of(
                         "privileges",
                         Impact.WARNING,

@@ -2,11 +2,11 @@ package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.MemberAddress;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
@@ -63,7 +63,7 @@ final class SenderChecks {
         List<NodeId> found = new ArrayList<>();
         List<Sender> unexplained = new ArrayList<>();
         if (view.isPrimary(server.config().node().id())) {
-            List<String> shared = session.query(connection -> Sql.column(connection, SHARED_NAMES));
+            List<String> shared = session.query(connection -> Jdbc.column(connection, SHARED_NAMES));
             for (ClusterView.Member member : view.servers()) {
                 if (isImpersonated(view, member, unexplained)
                         || shared.stream()
@@ -114,7 +114,7 @@ final class SenderChecks {
             return true;
         }
         try (Connection connection = Sessions.of(server.config()).open(address.get(), TIMEOUT)) {
-            return !Sql.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver")
+            return !Jdbc.column(connection, "SELECT pid FROM pg_catalog.pg_stat_wal_receiver")
                     .isEmpty();
         } catch (SQLException e) {
             return SessionFailure.of(e) == SessionFailure.ANSWERED && !impersonated.contains(member.node());
@@ -123,7 +123,7 @@ final class SenderChecks {
 
     private List<Sender> sendersNamedAfter(ClusterView.Member member) throws SQLException {
         return session
-                .query(connection -> Sql.rows(
+                .query(connection -> Jdbc.rows(
                         connection,
                         SENDERS,
                         row -> Map.entry(row.getString(2), new Sender(row.getInt(1), row.getString(3)))))

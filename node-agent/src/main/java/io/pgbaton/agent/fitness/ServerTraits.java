@@ -2,8 +2,8 @@ package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.access.AccessFiles;
 import io.pgbaton.agent.access.AdmittedClients;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.ServerSettings;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
@@ -84,10 +84,10 @@ record ServerTraits(
                 access.clients(),
                 values,
                 included,
-                Sql.column(
+                Jdbc.column(
                         connection,
                         "SELECT DISTINCT plugin FROM pg_catalog.pg_replication_slots WHERE plugin IS NOT NULL ORDER BY 1"),
-                Sql.column(connection, LIBC));
+                Jdbc.column(connection, LIBC));
     }
 
     /// Compares a standby with these traits of the primary. Tuning may differ.

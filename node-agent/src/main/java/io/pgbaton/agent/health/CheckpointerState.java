@@ -1,6 +1,6 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ record CheckpointerState(long pid, String waitEvent) {
     }
 
     private static CheckpointerState query(Connection connection) throws SQLException {
-        return Sql.rows(connection, SQL, row -> new CheckpointerState(row.getLong(1), row.getString(2))).stream()
+        return Jdbc.rows(connection, SQL, row -> new CheckpointerState(row.getLong(1), row.getString(2))).stream()
                 .findFirst()
                 .orElse(new CheckpointerState(0, ""));
     }

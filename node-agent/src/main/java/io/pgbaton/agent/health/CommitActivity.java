@@ -1,6 +1,6 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import java.sql.Connection;
@@ -27,7 +27,7 @@ record CommitActivity(Lsn flushed, boolean waitingForWal, Readiness.@Nullable Un
             """;
 
     static CommitActivity query(Connection connection) throws SQLException {
-        return Sql.row(connection, SQL, row -> {
+        return Jdbc.row(connection, SQL, row -> {
             String setting = row.getString(1);
             int required = SynchronousCommitState.required(setting);
             return new CommitActivity(

@@ -1,9 +1,9 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.concurrent.Scheduler;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.report.ServerState;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -75,7 +75,7 @@ public final class ConninfoProbe {
             return;
         }
         try (Connection connection = postgres.connectAsClient(TIMEOUT)) {
-            readOnly = Sql.row(connection, READ_ONLY, row -> row.getBoolean(1));
+            readOnly = Jdbc.row(connection, READ_ONLY, row -> row.getBoolean(1));
             healthyGeneration = readOnly ? null : generation;
             clearFailure();
         } catch (SQLException e) {

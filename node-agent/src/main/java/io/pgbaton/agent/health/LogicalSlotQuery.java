@@ -1,7 +1,7 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.decide.LogicalSlot;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.id.Lsn;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,7 +23,7 @@ public final class LogicalSlotQuery {
 
     /// `patterns` are the slots that the agent copies.
     public static List<LogicalSlot> run(Connection connection, List<String> patterns) throws SQLException {
-        return Sql.rows(connection, SQL, row -> {
+        return Jdbc.rows(connection, SQL, row -> {
             String name = row.getString(1);
             String confirmed = row.getString(4);
             return new LogicalSlot(

@@ -1,6 +1,6 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeName;
 import io.pgbaton.contracts.report.Readiness;
@@ -77,7 +77,7 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
     }
 
     public static String setting(Connection connection) throws SQLException {
-        return Sql.row(connection, SETTING, row -> row.getString(1));
+        return Jdbc.row(connection, SETTING, row -> row.getString(1));
     }
 
     /// Unlike [#query], this works during recovery.
@@ -86,12 +86,12 @@ public record SynchronousCommitState(String setting, boolean checkpointerReady, 
     }
 
     public static SynchronousCommitState query(Connection connection) throws SQLException {
-        List<Sender> senders = Sql.rows(
+        List<Sender> senders = Jdbc.rows(
                 connection,
                 SENDERS,
                 row -> new Sender(row.getString(1), row.getString(2), Lsn.parse(row.getString(3))));
         boolean checkpointerReady = CheckpointerState.isIdle(connection);
-        return Sql.row(
+        return Jdbc.row(
                 connection,
                 SQL,
                 row -> new SynchronousCommitState(

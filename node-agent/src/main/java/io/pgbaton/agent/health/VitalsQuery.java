@@ -2,7 +2,7 @@ package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SlotPlan;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.sql.Array;
 import java.sql.Connection;
@@ -68,7 +68,7 @@ final class VitalsQuery {
                     2, connection.createArrayOf("text", host.raisable().toArray()));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
-                List<ServerVitals.Slot> all = Sql.rows(
+                List<ServerVitals.Slot> all = Jdbc.rows(
                         connection,
                         SLOTS,
                         slot -> new ServerVitals.Slot(slot.getString(1), slot.getLong(3), slot.getBoolean(2)));

@@ -1,10 +1,10 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.concurrent.Scheduler;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
@@ -116,7 +116,7 @@ public final class WriteProbe {
                 StatusProbe.setStatementTimeout(INTERVAL_MILLIS, open);
             }
             if (needsCommit(open)) {
-                Sql.execute(open, WRITE);
+                Jdbc.execute(open, WRITE);
             }
             writtenAt = System.nanoTime();
             stalled = false;

@@ -6,8 +6,8 @@ import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.migration.assess.PatroniPolicy;
 import io.pgbaton.agent.migration.assess.PatroniRules;
 import io.pgbaton.agent.patroni.PatroniConfig;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
@@ -77,7 +77,7 @@ final class PatroniServers {
     }
 
     private Survey.Found inspect(String name, Connection connection) throws SQLException {
-        return Sql.row(connection, STATUS, row -> {
+        return Jdbc.row(connection, STATUS, row -> {
             if (row.getBoolean(1) && !row.getBoolean(3)) {
                 findings.add(PatroniRules.must(
                         name, "not streaming", "the agent might rewind or clone it", "repair it with Patroni first"));

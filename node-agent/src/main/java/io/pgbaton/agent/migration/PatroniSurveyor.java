@@ -9,9 +9,9 @@ import io.pgbaton.agent.migration.assess.PatroniRules;
 import io.pgbaton.agent.migration.assess.PatroniTranslator;
 import io.pgbaton.agent.patroni.PatroniConfig;
 import io.pgbaton.agent.patroni.PatroniProcess;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.ServerSettings;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.adopt.Finding;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
@@ -165,7 +165,7 @@ final class PatroniSurveyor {
                     .ofServer(
                             facts,
                             settings.maskedByPatroni(),
-                            Sql.column(connection, "SELECT slot_name FROM pg_catalog.pg_replication_slots")
+                            Jdbc.column(connection, "SELECT slot_name FROM pg_catalog.pg_replication_slots")
                                     .size()));
             findings.addAll(new PatroniInstallation(process.orElseThrow())
                     .findings(ServerSettings.elements(settings.reloaded("unix_socket_directories") + ","

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.migration.assess.RequiredPrivilege;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -67,6 +67,6 @@ final class PrivilegeQuery {
         String all = RequiredPrivilege.AlteredParameters.PARAMETERS.stream()
                 .map(name -> "pg_catalog.has_parameter_privilege('" + name + "', 'ALTER SYSTEM')")
                 .collect(Collectors.joining(" AND "));
-        return Sql.row(connection, "SELECT " + all, row -> row.getBoolean(1));
+        return Jdbc.row(connection, "SELECT " + all, row -> row.getBoolean(1));
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.agent.migration;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.adopt.Survey;
 import io.pgbaton.contracts.id.NodeId;
 import java.sql.Connection;
@@ -48,12 +48,12 @@ public final class RepmgrQuery {
     record Registration(boolean active, @Nullable NodeId upstream, String location, int priority) {}
 
     public static boolean isInstalled(Connection connection) throws SQLException {
-        return Sql.row(
+        return Jdbc.row(
                 connection, "SELECT pg_catalog.to_regclass('repmgr.nodes') IS NOT NULL", row -> row.getBoolean(1));
     }
 
     static List<Row> nodes(Connection connection) throws SQLException {
-        return Sql.rows(connection, NODES, row -> {
+        return Jdbc.rows(connection, NODES, row -> {
             int upstream = row.getInt(5);
             Registration registration = new Registration(
                     row.getBoolean(4), upstream == 0 ? null : new NodeId(upstream), row.getString(6), row.getInt(7));
@@ -63,7 +63,7 @@ public final class RepmgrQuery {
     }
 
     static Survey.Found status(Connection connection) throws SQLException {
-        return Sql.row(connection, STATUS, row -> {
+        return Jdbc.row(connection, STATUS, row -> {
             Integer pid = row.getBoolean(3) ? Integer.valueOf(row.getInt(4)) : null;
             return new Survey.Found(
                     row.getBoolean(1) ? Survey.Kind.STANDBY : Survey.Kind.PRIMARY,

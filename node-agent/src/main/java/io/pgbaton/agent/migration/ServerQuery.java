@@ -3,7 +3,7 @@ package io.pgbaton.agent.migration;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.migration.assess.AdoptionFacts;
 import io.pgbaton.agent.postgres.DataDirectory;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.UnloggedRelations;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -37,10 +37,10 @@ final class ServerQuery {
     private ServerQuery() {}
 
     static AdoptionFacts.Server run(Connection connection, AdoptionFacts.StartCommand launch) throws SQLException {
-        Map<String, String> settings = Sql.pairs(connection, SETTINGS);
+        Map<String, String> settings = Jdbc.pairs(connection, SETTINGS);
         AdoptionFacts.Unreplicated unreplicated = new AdoptionFacts.Unreplicated(
                 unloggedRelations(settings), LogicalSlotQuery.run(connection, List.of()));
-        return Sql.row(
+        return Jdbc.row(
                 connection,
                 STREAMS,
                 row -> new AdoptionFacts.Server(

@@ -1,9 +1,7 @@
 package io.pgbaton.agent.move;
 
-import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.DecisionLog;
-import io.pgbaton.agent.patroni.PatroniProcess;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.StateDirectory;
@@ -13,15 +11,22 @@ import java.util.function.BooleanSupplier;
 /// The source of this node's [Assignment] for all threads.
 public final class Assignments {
 
-    private final AgentConfig.Server server;
+    private final boolean hasSource;
+    private final BooleanSupplier findsPatroni;
     private final StateDirectory state;
     private final DecisionLogState decisions;
     private final LeaseState leases;
     /// Assumed until the control loop has checked.
     private volatile boolean patroniRuns = true;
 
-    public Assignments(AgentConfig config, StateDirectory state, DecisionLogState decisions, LeaseState leases) {
-        this.server = config.server();
+    public Assignments(
+            boolean hasSource,
+            StateDirectory state,
+            DecisionLogState decisions,
+            LeaseState leases,
+            BooleanSupplier findsPatroni) {
+        this.hasSource = hasSource;
+        this.findsPatroni = findsPatroni;
         this.state = state;
         this.decisions = decisions;
         this.leases = leases;
@@ -40,7 +45,7 @@ public final class Assignments {
     /// Returns the assignment for a move. Only this searches the host's processes for Patroni.
     public Assignment forMove(DecisionLog log, boolean caughtUp) {
         return of(log, caughtUp, () -> {
-            patroniRuns = PatroniProcess.managing(server.dataDirectory()).isPresent();
+            patroniRuns = findsPatroni.getAsBoolean();
             return patroniRuns;
         });
     }
@@ -50,8 +55,7 @@ public final class Assignments {
         return Assignment.of(
                 log,
                 leases.durable().current(),
-                new Assignment.Facts(
-                        caughtUp, stored, state.isDetached(), server.external().isPresent()),
+                new Assignment.Facts(caughtUp, stored, state.isDetached(), hasSource),
                 patroni);
     }
 }

@@ -9,7 +9,6 @@ import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.InheritedSettings;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.Postgres;
-import io.pgbaton.agent.settings.ReplicationSettings;
 import io.pgbaton.agent.state.FileErrors;
 import io.pgbaton.agent.state.StateDirectory;
 import io.pgbaton.contracts.report.ServerState;

@@ -1,7 +1,7 @@
 package io.pgbaton.agent.parameters;
 
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ final class LiveParameterCheck {
             for (ClusterParameters.Difference change :
                     changes.stream().filter(each -> each.to() != null).toList()) {
                 Optional<String> problem =
-                        Sql.column(connection, PROBLEM, change.name(), String.valueOf(change.to())).stream()
+                        Jdbc.column(connection, PROBLEM, change.name(), String.valueOf(change.to())).stream()
                                 .filter(Objects::nonNull)
                                 .findFirst();
                 if (problem.isPresent()) {

@@ -1,9 +1,11 @@
 package io.pgbaton.agent.parameters;
 
+import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.settings.AppliedSettings;
+import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.operation.ClusterParameters;
 import io.pgbaton.contracts.operation.ClusterParameters.Difference;
@@ -109,8 +111,16 @@ public record ManagedParameters(ServerContext server, ClusterView view) {
         }
     }
 
-    /// Starts the server with the view's parameters. If that fails, it tries the values of the last successful start.
-    public Postgres.Outcome start(Events events, Duration timeout) {
+    /// Starts a stopped server as a standby, with its required settings and the view's parameters.
+    public static Postgres.Outcome start(
+            ServerContext server, ClusterContext cluster, Map<String, String> upstream, Duration timeout) {
+        return RequiredSettings.beforeStart(server, cluster.events(), upstream)
+                .map(Postgres.Outcome::failed)
+                .orElseGet(() -> new ManagedParameters(server, cluster.view()).start(cluster.events(), timeout));
+    }
+
+    /// If the start fails, it tries the values of the last successful one.
+    private Postgres.Outcome start(Events events, Duration timeout) {
         synchronized (LOCK) {
             try {
                 // The cause of an earlier failure may be gone.

@@ -1,10 +1,10 @@
 package io.pgbaton.agent.parameters;
 
-import io.pgbaton.agent.health.ReadinessProbe;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.InheritedSettings;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.StandbyMinimums;
+import io.pgbaton.agent.readiness.ReadinessWatch;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.RequestId;
@@ -32,7 +32,7 @@ public final class ParameterSync {
     private static final Logger LOG = LoggerFactory.getLogger(ParameterSync.class);
 
     private final ServerContext server;
-    private final ReadinessProbe vitals;
+    private final ReadinessWatch vitals;
     private final Events events;
     private final Runnable publish;
     private volatile @Nullable ParameterReport report;
@@ -49,7 +49,7 @@ public final class ParameterSync {
             List<String> pendingRestart) {}
 
     /// `publish` sends a heartbeat and then the node's description.
-    public ParameterSync(ServerContext server, Events events, ReadinessProbe vitals, Runnable publish) {
+    public ParameterSync(ServerContext server, Events events, ReadinessWatch vitals, Runnable publish) {
         this.events = events;
         this.server = server;
         this.vitals = vitals;
@@ -131,7 +131,7 @@ public final class ParameterSync {
         for (ClusterParameters.Difference change : changes) {
             if (change.to() == null && pending.contains(change.name())) {
                 try (Connection connection = server.connect()) {
-                    String active = Sql.setting(connection, change.name());
+                    String active = Jdbc.setting(connection, change.name());
                     if (!active.equals(change.from())) {
                         server.directory().autoConf().set(Map.of(change.name(), active));
                         server.reloadAndWait();

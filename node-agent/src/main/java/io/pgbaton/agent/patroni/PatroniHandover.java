@@ -7,8 +7,8 @@ import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.AutoConf;
 import io.pgbaton.agent.postgres.InheritedSettings;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.policy.PolicySetting;
 import java.io.IOException;
@@ -105,7 +105,7 @@ public final class PatroniHandover {
             synchronous = upstream.query(
                             node.at(new Conninfo(
                                     Map.of("host", sender.host(), "port", Integer.toString(sender.port())))),
-                            connection -> Sql.column(connection, SYNCHRONOUS))
+                            connection -> Jdbc.column(connection, SYNCHRONOUS))
                     .contains(node.name());
         } catch (SQLException e) {
             LOG.debug("Failed to query the synchronous standbys: {}", ServerContext.oneLine(e));

@@ -43,7 +43,7 @@ record AlterSystem(Connection connection, AutoConf file) {
 
     private boolean execute(String sql) throws SQLException {
         try {
-            Sql.execute(connection, sql);
+            Jdbc.execute(connection, sql);
             return true;
         } catch (SQLException e) {
             if (REFUSED.contains(String.valueOf(e.getSQLState()))) {

@@ -41,11 +41,11 @@ final class HandoverShutdown {
     static HandoverShutdown prepare(Postgres postgres, DataDirectory directory, Set<String> standbys) {
         HandoverShutdown shutdown = new HandoverShutdown(directory);
         try (Connection connection = postgres.connect(Duration.ofSeconds(1))) {
-            Sql.pairs(connection, "SELECT pid, application_name FROM pg_catalog.pg_stat_replication")
+            Jdbc.pairs(connection, "SELECT pid, application_name FROM pg_catalog.pg_stat_replication")
                     .forEach((pid, name) -> ProcessHandle.of(Long.parseLong(pid))
                             .ifPresent(
                                     (standbys.contains(name) ? shutdown.standbySenders : shutdown.otherSenders)::add));
-            shutdown.archives = !Sql.setting(connection, "archive_mode").equals("off");
+            shutdown.archives = !Jdbc.setting(connection, "archive_mode").equals("off");
             shutdown.sendersKnown = true;
         } catch (SQLException e) {
             LOG.info("Failed to list the WAL senders; waiting for a complete shutdown: {}", e.getMessage());

@@ -76,7 +76,7 @@ public record InheritedSettings(AgentConfig config, DataDirectory directory, Pos
     public List<SettingOverride> whileRunning(Connection connection) throws SQLException {
         SettingOverrideRules.Context context = context();
         Map<String, String> current =
-                Sql.pairs(connection, SETTINGS_QUERY, String.join(",", SettingOverrideRules.names(context)));
+                Jdbc.pairs(connection, SETTINGS_QUERY, String.join(",", SettingOverrideRules.names(context)));
         return overrides(context, name -> current.getOrDefault(name, ""));
     }
 

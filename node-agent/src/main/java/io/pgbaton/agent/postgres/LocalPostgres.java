@@ -225,7 +225,7 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public void promote(Connection open) throws SQLException {
-        Sql.execute(open, "SELECT pg_catalog.pg_promote(wait => false)");
+        Jdbc.execute(open, "SELECT pg_catalog.pg_promote(wait => false)");
     }
 
     @Override
@@ -239,7 +239,7 @@ public final class LocalPostgres implements Postgres {
     @Override
     public void checkpoint(Duration deadline) throws SQLException {
         try (Connection connection = connect(deadline.plusSeconds(2))) {
-            Sql.checkpoint(connection, deadline);
+            Jdbc.checkpoint(connection, deadline);
         }
     }
 

@@ -53,7 +53,7 @@ record StaleLockFiles(DataDirectory directory) {
         return true;
     }
 
-    /// A PostgreSQL process can hold only the PID file of its own directory, and the sockets of its own port.
+    /// Another server can own only the PID file in its data directory and the socket locks for its port.
     private static boolean isReused(long pid, Path lock) throws IOException {
         String program = ProcessFiles.read(pid, "comm");
         if (!program.startsWith("post")) {

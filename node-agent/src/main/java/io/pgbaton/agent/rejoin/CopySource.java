@@ -3,8 +3,8 @@ package io.pgbaton.agent.rejoin;
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.CopyRules;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Role;
@@ -56,7 +56,7 @@ final class CopySource {
     boolean runsAs(Role expected) {
         if (System.nanoTime() - due >= 0) {
             try (Connection connection = sessions.open(conninfo, TIMEOUT)) {
-                role = Sql.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1))
+                role = Jdbc.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1))
                         ? Role.STANDBY
                         : Role.PRIMARY;
             } catch (SQLException _) {

@@ -4,11 +4,11 @@ import io.pgbaton.agent.decide.Move;
 import io.pgbaton.agent.decide.RecoveryFailure;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
+import io.pgbaton.agent.move.ReplicationSettings;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.parameters.ManagedParameters;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.ReplicationSettings;
-import io.pgbaton.agent.settings.RequiredSettings;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
@@ -72,7 +72,7 @@ final class StandbyStart {
                 case Move.From(NodeId node) ->
                     server.streaming().toFollow(server.streaming().conninfoOf(cluster.view(), node));
             };
-            Postgres.Outcome started = RequiredSettings.start(server, cluster, upstream, START_TIMEOUT);
+            Postgres.Outcome started = ManagedParameters.start(server, cluster, upstream, START_TIMEOUT);
             server.observer().observe();
             cluster.heartbeats().publish();
             return started.done() ? MoveResult.DONE : MoveResult.failed(started.message());

@@ -11,18 +11,14 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.parameters.ManagedParameters;
-import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.slots.SynchronizedStandbySlots;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -63,13 +59,13 @@ public final class RequiredSettings {
         this.synchronizedSlots = new SynchronizedStandbySlots(server);
     }
 
-    /// Starts a stopped server as a standby. `upstream` has the settings that change its upstream, if any.
-    public static Postgres.Outcome start(
-            ServerContext server, ClusterContext cluster, Map<String, String> upstream, Duration timeout) {
+    /// Configures a stopped server as a standby, and returns why it must not start. `upstream` has the settings that
+    /// change its upstream, if any.
+    public static Optional<String> beforeStart(ServerContext server, Events events, Map<String, String> upstream) {
         try {
-            Optional<String> problem = new InheritedSettingsRepair(server, cluster.events()).beforeStart();
+            Optional<String> problem = new InheritedSettingsRepair(server, events).beforeStart();
             if (problem.isPresent()) {
-                return Postgres.Outcome.failed(problem.get());
+                return problem;
             }
             Map<String, String> found = server.directory().autoConf().values();
             Map<String, String> required =
@@ -77,11 +73,11 @@ public final class RequiredSettings {
             Map<String, String> all = new TreeMap<>(required);
             all.putAll(upstream);
             server.postgres().configure(all);
-            new AppliedSettings(server, cluster.events(), RECORD).applied(required, found);
+            new AppliedSettings(server, events, RECORD).applied(required, found);
+            return Optional.empty();
         } catch (IOException | SQLException e) {
-            return Postgres.Outcome.failed(ServerContext.oneLine(e));
+            return Optional.of(ServerContext.oneLine(e));
         }
-        return new ManagedParameters(server, cluster.view()).start(cluster.events(), timeout);
     }
 
     /// Removes the agent's values from a server that is being detached, whether it runs or not.

@@ -5,6 +5,7 @@ import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.UpstreamNode;
+import io.pgbaton.agent.move.ReplicationSettings;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.patroni.PatroniHandover;
 import io.pgbaton.agent.postgres.AutoConf;

@@ -10,12 +10,12 @@ import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.LocalSessions;
 import io.pgbaton.agent.postgres.ServerProcesses;
 import io.pgbaton.agent.postgres.SessionSupplier;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.PostgresVersion;
@@ -94,14 +94,14 @@ public final class LogicalSlotCopies {
             return;
         }
         Connection local = local(server.config().node().conninfo());
-        if (!Sql.setting(local, "hot_standby_feedback").equals("on")) {
+        if (!Jdbc.setting(local, "hot_standby_feedback").equals("on")) {
             warn("hot_standby_feedback is off, so the primary would invalidate the copies");
             return;
         }
         Connection primary = connection(source.get(), () -> sessions.open(source.get(), QUERY_TIMEOUT));
         // Copies are dropped if the primary lacks the slot, so the list must not come from a demoted server.
         List<LogicalSlot> wanted = LogicalSlotQuery.run(primary, patterns);
-        if (!Sql.setting(primary, "in_hot_standby").equals("off")) {
+        if (!Jdbc.setting(primary, "in_hot_standby").equals("off")) {
             return;
         }
         List<LogicalSlot> existing = LogicalSlotQuery.run(local, patterns);
@@ -218,7 +218,7 @@ public final class LogicalSlotCopies {
     }
 
     private static void call(Connection connection, String function, String... arguments) throws SQLException {
-        Sql.column(connection, "SELECT pg_catalog." + function, arguments);
+        Jdbc.column(connection, "SELECT pg_catalog." + function, arguments);
     }
 
     private Connection local(Conninfo conninfo) throws SQLException {

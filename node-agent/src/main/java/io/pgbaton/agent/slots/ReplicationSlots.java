@@ -10,9 +10,9 @@ import io.pgbaton.agent.decide.PhysicalCopyPlan;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.RemoteSession;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Lsn;
@@ -108,7 +108,7 @@ public final class ReplicationSlots {
         Assignment assignment = server.assignment();
         if (settings.memberSlots() && server.statusUnder(assignment).isPresent()) {
             for (String slot : PatroniSlots.expected(assignment.view(), assignment.self(), settings.patroniMembers())) {
-                session.query(connection -> Sql.column(connection, CREATE_WITHOUT_WAL, slot));
+                session.query(connection -> Jdbc.column(connection, CREATE_WITHOUT_WAL, slot));
             }
         }
     }
@@ -196,7 +196,7 @@ public final class ReplicationSlots {
     private void copy(PhysicalCopyPlan plan) throws SQLException {
         drop(plan.drop(), Role.STANDBY);
         for (Map.Entry<String, Lsn> next : plan.advance().entrySet()) {
-            session.query(connection -> Sql.column(
+            session.query(connection -> Jdbc.column(
                     connection, ADVANCE, next.getKey(), next.getValue().toString()));
         }
         create(plan.create());
@@ -205,7 +205,7 @@ public final class ReplicationSlots {
     private void drop(List<String> names, Role role) throws SQLException {
         String standby = Boolean.toString(role == Role.STANDBY);
         for (String name : names) {
-            if (!session.query(connection -> Sql.column(connection, DROP, name, standby))
+            if (!session.query(connection -> Jdbc.column(connection, DROP, name, standby))
                     .isEmpty()) {
                 LOG.info("Dropped replication slot {}", name);
             }

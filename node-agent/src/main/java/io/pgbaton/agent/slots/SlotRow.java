@@ -2,7 +2,7 @@ package io.pgbaton.agent.slots;
 
 import io.pgbaton.agent.decide.PhysicalCopyPlan;
 import io.pgbaton.agent.decide.RetentionRules;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.id.Lsn;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,7 +36,7 @@ record SlotRow(
             """.formatted(RetentionRules.SLOT);
 
     static List<SlotRow> list(Connection connection) throws SQLException {
-        return Sql.rows(connection, SQL, row -> {
+        return Jdbc.rows(connection, SQL, row -> {
             Lsn restart = row.getString(4) == null ? null : Lsn.parse(row.getString(4));
             return new SlotRow(
                     row.getString(1),

@@ -4,8 +4,8 @@ import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.id.Lsn;
@@ -97,7 +97,7 @@ public final class SubscriberPositions {
     }
 
     private void inspect(String slot) throws SQLException {
-        List<String> command = local.query(connection -> Sql.column(connection, COMMAND, slot));
+        List<String> command = local.query(connection -> Jdbc.column(connection, COMMAND, slot));
         Matcher start = START.matcher(String.join("", command));
         if (!start.find()) {
             return;

@@ -4,8 +4,8 @@ import io.pgbaton.agent.decide.Assignment;
 import io.pgbaton.agent.decide.RetentionRules;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.KeptSession;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.ServerState;
@@ -114,10 +114,10 @@ final class WalRetention {
             String spare = Integer.toString(assignment.view().members().size() - 1);
             if (session.isOpen()) {
                 // There is no row if the slot was invalidated or retention is disabled.
-                held = !Sql.rows(session.get(), SHOW, row -> advance(assignment, row), SLOT)
+                held = !Jdbc.rows(session.get(), SHOW, row -> advance(assignment, row), SLOT)
                         .isEmpty();
             } else {
-                held = !Sql.column(session.get(), CREATE, SLOT, spare).isEmpty();
+                held = !Jdbc.column(session.get(), CREATE, SLOT, spare).isEmpty();
             }
         } catch (SQLException e) {
             if (server.observer().last().state() == ServerState.RUNNING) {
@@ -142,7 +142,7 @@ final class WalRetention {
                 ? List.of()
                 : RetentionRules.downstream(assignment.view(), assignment.self());
         Map<String, Lsn> flushed = new HashMap<>();
-        Sql.pairs(session.get(), FLUSHED).forEach((name, position) -> flushed.put(name, Lsn.parse(position)));
+        Jdbc.pairs(session.get(), FLUSHED).forEach((name, position) -> flushed.put(name, Lsn.parse(position)));
         Lsn next = RetentionRules.advance(from, end, limit, downstream, flushed);
         if (end.bytesAheadOf(next) >= limit && !limitReported) {
             limitReported = true;
@@ -150,7 +150,7 @@ final class WalRetention {
                     + " max_slot_wal_keep_size. Releasing the oldest WAL; those standbys may need a new clone.");
         }
         if (!next.equals(from)) {
-            Sql.column(session.get(), ADVANCE, SLOT, next.toString());
+            Jdbc.column(session.get(), ADVANCE, SLOT, next.toString());
         }
         return next;
     }

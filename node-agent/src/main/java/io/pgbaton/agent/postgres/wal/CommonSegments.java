@@ -1,7 +1,7 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.postgres.DataDirectory;
-import io.pgbaton.agent.postgres.Sql;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.state.DurableFiles;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
@@ -85,7 +85,7 @@ public final class CommonSegments implements AutoCloseable {
     /// Copies the segments that only `source` has, with the privileges that `pg_rewind` needs.
     public void fetch(Connection source) throws SQLException, IOException {
         try (PreparedStatement read = source.prepareStatement(WalComparison.READ)) {
-            for (String name : Sql.column(source, "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false) ORDER BY 1")) {
+            for (String name : Jdbc.column(source, "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false) ORDER BY 1")) {
                 if (isCommon(name) && isMissing(name)) {
                     try (OutputStream out = Files.newOutputStream(temporary())) {
                         for (long at = 0; at < files.segmentSize(); at += CHUNK_BYTES) {

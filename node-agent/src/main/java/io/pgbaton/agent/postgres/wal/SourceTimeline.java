@@ -1,8 +1,8 @@
 package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.PostgresVersion.Feature;
 import io.pgbaton.contracts.id.Timeline;
 import java.sql.Connection;
@@ -26,14 +26,14 @@ public record SourceTimeline(Sessions sessions) {
 
     public Timeline query(Conninfo source) throws SQLException {
         try (Connection connection = sessions.open(source, TIMEOUT)) {
-            return Sql.row(connection, TIMELINE_QUERY, row -> new Timeline(row.getLong(1)));
+            return Jdbc.row(connection, TIMELINE_QUERY, row -> new Timeline(row.getLong(1)));
         }
     }
 
     /// Returns false if the source cannot be queried.
     public boolean isInRecovery(Conninfo source) {
         try (Connection connection = sessions.open(source, TIMEOUT)) {
-            return Sql.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1));
+            return Jdbc.row(connection, "SELECT pg_catalog.pg_is_in_recovery()", row -> row.getBoolean(1));
         } catch (SQLException e) {
             return false;
         }
@@ -41,7 +41,7 @@ public record SourceTimeline(Sessions sessions) {
 
     public void checkpoint(Conninfo source, Duration timeout) throws SQLException {
         try (Connection connection = sessions.open(source, timeout.plus(TIMEOUT))) {
-            Sql.checkpoint(connection, timeout);
+            Jdbc.checkpoint(connection, timeout);
         }
     }
 }

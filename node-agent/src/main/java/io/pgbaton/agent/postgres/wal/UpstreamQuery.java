@@ -2,8 +2,8 @@ package io.pgbaton.agent.postgres.wal;
 
 import io.pgbaton.agent.config.Conninfo;
 import io.pgbaton.agent.decide.TimelineHistory;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Sessions;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.id.Timeline;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ public record UpstreamQuery(Sessions sessions) {
 
     /// Like [#createSlot], on an open connection.
     public static boolean ensureSlot(Connection connection, String slot) throws SQLException {
-        Sql.column(connection, DROP_LOST, slot);
-        return !Sql.column(connection, CREATE, slot, slot).isEmpty();
+        Jdbc.column(connection, DROP_LOST, slot);
+        return !Jdbc.column(connection, CREATE, slot, slot).isEmpty();
     }
 }

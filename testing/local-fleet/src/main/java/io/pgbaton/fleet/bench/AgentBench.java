@@ -4,7 +4,7 @@ import io.pgbaton.fleet.FleetException;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.process.Deadline;
-import io.pgbaton.fleet.process.ProcessActivity;
+import io.pgbaton.fleet.process.ProcessCounters;
 import io.pgbaton.fleet.process.ProcessUsage;
 import io.pgbaton.fleet.run.Fleet;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class AgentBench implements Runnable {
         bench.measure(this::measure);
     }
 
-    private record Sample(ProcessUsage usage, ProcessActivity activity, long statements) {}
+    private record Sample(ProcessUsage usage, ProcessCounters activity, long statements) {}
 
     private List<Measurement> measure(Fleet fleet) {
         Deadline.in(Duration.ofSeconds(settle)).await(() -> false);
@@ -76,7 +76,7 @@ final class AgentBench implements Runnable {
             fleet.host(node).agent().ifPresent(agent -> {
                 long statements = Long.parseLong(
                         new PgbenchDatabase(fleet).query(node, TRANSACTIONS).getFirst());
-                samples.put(node.label(), new Sample(ProcessUsage.of(agent), ProcessActivity.of(agent), statements));
+                samples.put(node.label(), new Sample(ProcessUsage.of(agent), ProcessCounters.of(agent), statements));
             });
         }
         if (samples.isEmpty()) {

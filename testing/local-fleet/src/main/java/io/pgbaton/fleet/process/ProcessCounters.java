@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 
 /// How many threads a process has, and how often they have woken up and made a `read` system call. The wakeups of
 /// threads that have ended are not included.
-public record ProcessActivity(int threads, long wakeups, long reads) {
+public record ProcessCounters(int threads, long wakeups, long reads) {
 
-    public static ProcessActivity of(ProcessId process) {
+    public static ProcessCounters of(ProcessId process) {
         Path entry = Path.of("/proc", Long.toString(process.pid()));
         try (Stream<Path> tasks = Files.list(entry.resolve("task"))) {
             List<Path> threads = tasks.toList();
             long wakeups = threads.stream()
                     .mapToLong(thread -> counter(thread.resolve("status"), "voluntary_ctxt_switches:"))
                     .sum();
-            return new ProcessActivity(threads.size(), wakeups, counter(entry.resolve("io"), "syscr:"));
+            return new ProcessCounters(threads.size(), wakeups, counter(entry.resolve("io"), "syscr:"));
         } catch (IOException e) {
             throw new FleetException("Process " + process.pid() + " has exited", e);
         }

@@ -1,5 +1,7 @@
-package io.pgbaton.agent.health;
+package io.pgbaton.agent.readiness;
 
+import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ReadinessQuery;
 import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.ServerSettings;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Measures how ready the server is to change roles.
-public final class ReadinessProbe {
+public final class ReadinessWatch {
 
     private final ServerContext server;
     private final KeptSession session;
@@ -25,7 +27,7 @@ public final class ReadinessProbe {
     private volatile @Nullable Readiness readiness;
     private UnloggedRelations unlogged;
 
-    public ReadinessProbe(ServerContext server, KeptSession session) {
+    public ReadinessWatch(ServerContext server, KeptSession session) {
         this.server = server;
         this.session = session;
         this.unlogged = new UnloggedRelations(server.directory());

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /// Runs statements on a connection that the caller owns.
-public final class Sql {
-    private Sql() {}
+public final class Jdbc {
+    private Jdbc() {}
 
     /// Converts the current row of a result.
     public interface RowReader<T> {

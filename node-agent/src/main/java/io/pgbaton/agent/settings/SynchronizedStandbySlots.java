@@ -1,15 +1,14 @@
-package io.pgbaton.agent.slots;
+package io.pgbaton.agent.settings;
 
 import io.pgbaton.agent.decide.LogicalSlot;
 import io.pgbaton.agent.decide.SettingPlan;
 import io.pgbaton.agent.decide.SlotPlan;
 import io.pgbaton.agent.health.LogicalSlotQuery;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.SessionSupplier;
-import io.pgbaton.agent.postgres.Sql;
 import io.pgbaton.agent.postgres.wal.UpstreamQuery;
 import io.pgbaton.agent.report.Events;
-import io.pgbaton.agent.settings.AppliedSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import java.io.IOException;
@@ -45,7 +44,7 @@ public final class SynchronizedStandbySlots {
             checkedAt = System.nanoTime();
             if (isSupported() && view.phase() instanceof Phase.Steady) {
                 Connection connection = session.borrow();
-                String found = Sql.setting(connection, SETTING);
+                String found = Jdbc.setting(connection, SETTING);
                 List<String> listed = update(connection, view);
                 // The list of a standby changes with a clone, and other entries are the operator's.
                 Map<String, String> wanted =
@@ -70,8 +69,8 @@ public final class SynchronizedStandbySlots {
         if (!isSupported()) {
             return List.of();
         }
-        List<String> current = SettingPlan.slotNames(Sql.setting(connection, SETTING));
-        boolean enabled = Sql.setting(connection, "sync_replication_slots").equals("on")
+        List<String> current = SettingPlan.slotNames(Jdbc.setting(connection, SETTING));
+        boolean enabled = Jdbc.setting(connection, "sync_replication_slots").equals("on")
                 || LogicalSlotQuery.run(connection, List.of()).stream().anyMatch(LogicalSlot::failover);
         // Logical replication would wait forever for a slot that no standby uses.
         List<String> wanted = server.replication().slots()

@@ -1,4 +1,4 @@
-package io.pgbaton.agent.settings;
+package io.pgbaton.agent.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.pgbaton.agent.settings;
+package io.pgbaton.agent.move;
 
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.Conninfo;
@@ -46,7 +46,7 @@ public record ReplicationSettings(AgentConfig config, Supplier<ClusterView> view
 
     /// Returns this node's name in the view. Falls back to the configured name if the node is not a member yet, or
     /// if PostgreSQL would alter the view's name. It never returns the name of another member.
-    String applicationName() {
+    public String applicationName() {
         ClusterView current = view.get();
         String configured = config.node().name();
         boolean taken = current.members().stream()
