@@ -25,21 +25,13 @@ import javax.net.ssl.HttpsURLConnection;
 
 /// HTTP client for other agents. With TLS, it verifies that the peer is the intended node. Calls block, which is
 /// cheap on virtual threads; `HttpURLConnection` needs the least memory of the JDK's clients.
-public final class PeerHttp {
+public record PeerHttp(AgentConfig config, Optional<FleetTls> tls) {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /// About ten times the size of a view with 100 nodes.
     private static final int MAX_RESPONSE_BYTES = 1_000_000;
 
     private static final Set<String> SCHEMES = Set.of("http", "https");
-
-    private final AgentConfig config;
-    private final Optional<FleetTls> tls;
-
-    public PeerHttp(AgentConfig config, Optional<FleetTls> tls) {
-        this.config = config;
-        this.tls = tls;
-    }
 
     /// A URL on one node's agent.
     public record Endpoint(NodeId node, URI uri) {}

@@ -17,16 +17,10 @@ import java.util.Optional;
 /// Edits `postgresql.auto.conf` while the server is down, or if it refuses `ALTER SYSTEM`. The file takes
 /// precedence over `postgresql.conf`. Other tools also write to it, in any encoding, so unchanged lines are
 /// preserved byte for byte.
-public final class AutoConf {
+public record AutoConf(Path file) {
 
     /// An edit bypasses PostgreSQL's lock, and would undo a concurrent change by another thread.
     static final Object LOCK = new Object();
-
-    private final Path file;
-
-    public AutoConf(Path file) {
-        this.file = file;
-    }
 
     /// Returns the last value of the setting, as PostgreSQL does. Empty if it is not set or the file is unreadable.
     public Optional<String> get(String name) {

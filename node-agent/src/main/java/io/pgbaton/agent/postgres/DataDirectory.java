@@ -23,20 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The files of one PostgreSQL data directory that the agent reads and writes.
-public final class DataDirectory {
+public record DataDirectory(Path path) {
 
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
     private static final Pattern HISTORY = Pattern.compile("(?!0{8})([0-9A-F]{8})\\.history");
-
-    private final Path path;
-
-    public DataDirectory(Path path) {
-        this.path = path;
-    }
-
-    public Path path() {
-        return path;
-    }
 
     /// Whether the directory is missing or empty, so that a base backup can fill it.
     public boolean isEmpty() {

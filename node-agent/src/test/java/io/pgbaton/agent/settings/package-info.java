@@ -1,4 +1,0 @@
-@NullMarked
-package io.pgbaton.agent.settings;
-
-import org.jspecify.annotations.NullMarked;
