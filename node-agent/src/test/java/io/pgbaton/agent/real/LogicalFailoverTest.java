@@ -12,6 +12,7 @@ import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -135,7 +136,7 @@ class LogicalFailoverTest {
                 .anyMatch(line -> line.contains("checkpoint starting: shutdown"));
     }
 
-    private static void failOverFromFrozenHost(PublishingCluster nodes) {
+    private static void failOverFromFrozenHost(PublishingCluster nodes) throws IOException {
         TestNode old = nodes.primary();
         TestNode next = nodes.candidate();
         old.killAgent();
@@ -154,7 +155,12 @@ class LogicalFailoverTest {
         nodes.cluster.unelectable.add(old.id);
         nodes.publishView();
         next.awaitValue(SYNCHRONIZED, "repmgr_slot_1");
-        next.set("synchronized_standby_slots = ''");
+        // This server refuses ALTER SYSTEM.
+        Files.writeString(
+                next.server.dataDirectory().resolve("postgresql.auto.conf"),
+                "synchronized_standby_slots = ''\n",
+                StandardOpenOption.APPEND);
+        next.server.execute("SELECT pg_reload_conf()");
         nodes.cluster.awaitEvent(next.id.value(), EventKind.SETTING_OVERRULED, "synchronized_standby_slots");
         next.awaitValue(SYNCHRONIZED, "repmgr_slot_1");
         nodes.subscriber.awaitNewRows();
