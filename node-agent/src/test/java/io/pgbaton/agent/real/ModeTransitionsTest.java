@@ -113,6 +113,29 @@ class ModeTransitionsTest {
     }
 
     @Test
+    void replacedPrimaryBootsReadOnlyWithoutItsNetwork() throws IOException {
+        detach(primary, up, down);
+        primary.killHost();
+        up.server.execute("SELECT pg_promote()");
+        cluster.policy = MANAGED;
+        cluster.change(2, 2, new Phase.Promoting(null, Reason.PRIMARY_REGISTERED, null));
+        cluster.decide(new Decision.Promote(cluster.id, cluster.version(), new Term(2), up.id, null));
+        cluster.awaitSteady(2, new Term(2));
+        cluster.awaitFollowing(3);
+
+        // The old primary can reach neither Kafka nor a peer.
+        broker.kill();
+        List.of(up, down).forEach(TestNode::killHost);
+        primary.rebootWhileDetached();
+        primary.awaitValue("SELECT 1", "1");
+        assertThat(primary.server.query(IN_RECOVERY)).isEqualTo("t");
+
+        broker.start();
+        primary.awaitValue(SETTINGS, "off 3000");
+        assertThat(primary.server.query(IN_RECOVERY)).isEqualTo("t");
+    }
+
+    @Test
     void demotionAndPromotion() {
         try (PostgresServer source = PostgresServer.in(TestDirectories.temporary("source"))) {
             source.cloneFrom(primary.server);
