@@ -31,16 +31,17 @@ class ForeignStateTest {
     void refusesToStartInStateDirectoryOfAnotherUser() throws IOException {
         Path state = worldWritableDirectoryOfOtherUser();
         assertThat(Files.getOwner(state).getName()).isNotEqualTo(user.name());
-        Path file = Files.writeString(
-                directory.resolve("agent.conf"), """
+        Path file = Files.writeString(directory.resolve("agent.conf"), """
                 node_id=3
                 node_name=n3
                 cluster=foreign
                 witness=true
                 bus='%s'
                 http_listen='127.0.0.1:%d'
+                peer_listen='127.0.0.1:%d'
                 state_directory='%s'
-                """.formatted(FreePort.closedAddress(), FreePort.next(), state));
+                """.formatted(
+                        FreePort.closedAddress(), FreePort.next(), FreePort.next(), state));
         user.own(file);
 
         ExternalCommand.Result result =

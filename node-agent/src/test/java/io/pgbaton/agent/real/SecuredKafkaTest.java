@@ -63,16 +63,17 @@ class SecuredKafkaTest {
     }
 
     private Path configuration(String kafkaServers, Map<String, String> login) throws IOException {
-        StringBuilder text =
-                new StringBuilder("""
+        StringBuilder text = new StringBuilder(
+                """
                 node_id=3
                 node_name=n3
                 cluster=secured
                 witness=true
                 bus='%s'
                 http_listen='127.0.0.1:%d'
+                peer_listen='127.0.0.1:%d'
                 state_directory='%s'
-                """.formatted(kafkaServers, FreePort.next(), directory.resolve("state")));
+                """.formatted(kafkaServers, FreePort.next(), FreePort.next(), directory.resolve("state")));
         new TreeMap<>(login)
                 .forEach((name, value) -> text.append("kafka.%s = '%s'\n".formatted(name, value.replace("'", "''"))));
         Path file = Files.writeString(directory.resolve("agent.conf"), text);

@@ -72,9 +72,10 @@ class SignedAgentTest {
             kafka.security.protocol='PLAINTEXT'
             credentials='%s'
             http_listen='127.0.0.1:%d'
+            peer_listen='127.0.0.1:%d'
             state_directory='%s'
             """.formatted(
-                        CLUSTER, broker.bootstrapServers(), own, FreePort.next(), directory.resolve("state")));
+                CLUSTER, broker.bootstrapServers(), own, FreePort.next(), FreePort.next(), directory.resolve("state")));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         return file;
     }
