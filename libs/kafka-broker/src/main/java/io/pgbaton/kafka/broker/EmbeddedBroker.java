@@ -29,7 +29,10 @@ public final class EmbeddedBroker {
                 .setHasDynamicQuorum(!settings.containsKey("controller.quorum.voters"))
                 .setIgnoreFormatted(true)
                 .run();
+        CrashRecovery recovery = new CrashRecovery(settings);
+        recovery.beforeStart();
         server = new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM);
+        recovery.watch(server);
         Runtime.getRuntime().addShutdownHook(new Thread(server::shutdown, "shutdown"));
     }
 
