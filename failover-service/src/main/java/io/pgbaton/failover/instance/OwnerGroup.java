@@ -2,6 +2,7 @@ package io.pgbaton.failover.instance;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.failover.kafka.KafkaSettings;
+import io.pgbaton.kafka.BrokerList;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,7 @@ final class OwnerGroup implements ConsumerRebalanceListener, AutoCloseable {
     private long lastResponse = System.nanoTime();
 
     OwnerGroup(KafkaSettings settings, Duration session, Duration lease) {
-        this.consumer = new KafkaConsumer<>(settings.member(session, lease));
+        this.consumer = BrokerList.consumer(settings.member(session, lease));
         this.lease = lease;
         this.heartbeatResponses = consumer.metrics().values().stream()
                 .filter(metric -> metric.metricName().name().equals("heartbeat-total"))

@@ -1,6 +1,7 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.failover.evidence.MonotonicTime;
+import io.pgbaton.kafka.KeptAdmin;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /// Samples the end offsets of the heartbeat partitions that other instances own (rule O1). Every heartbeat below a
 /// sampled offset was sent before the sample's time. A new owner that reads on from that offset can therefore count a
@@ -27,17 +26,17 @@ public final class HeartbeatOffsets implements AutoCloseable {
     /// A partition that has not grown for this long was stalled, which is no evidence of a silent node.
     private static final Duration STALL = Duration.ofMillis(1_600);
 
-    private final KafkaSettings settings;
+    private final KeptAdmin admin;
     private final Duration span;
     private final Map<Integer, Deque<Sample>> samples = new HashMap<>();
     private final Map<Integer, Sample> beforeStall = new HashMap<>();
-    private @Nullable Admin admin;
+
     private MonotonicTime requested = new MonotonicTime(System.nanoTime());
 
     public record Sample(long offset, MonotonicTime at) {}
 
     public HeartbeatOffsets(KafkaSettings settings, Duration lease) {
-        this.settings = settings;
+        this.admin = new KeptAdmin(settings.admin());
         this.span = lease.plus(INTERVAL.multipliedBy(2));
     }
 
@@ -47,12 +46,10 @@ public final class HeartbeatOffsets implements AutoCloseable {
             return;
         }
         requested = now;
-        if (admin == null) {
-            admin = Admin.create(settings.admin());
-        }
+
         Map<TopicPartition, OffsetSpec> ends =
                 partitions.stream().collect(Collectors.toMap(LogReader::heartbeatsOf, _ -> OffsetSpec.latest()));
-        ListOffsetsResult result = admin.listOffsets(ends, new ListOffsetsOptions().timeoutMs(TIMEOUT_MILLIS));
+        ListOffsetsResult result = admin.get().listOffsets(ends, new ListOffsetsOptions().timeoutMs(TIMEOUT_MILLIS));
         for (TopicPartition log : ends.keySet()) {
             var _ = result.partitionResult(log).whenComplete((end, failure) -> {
                 if (failure == null) {
@@ -101,8 +98,6 @@ public final class HeartbeatOffsets implements AutoCloseable {
 
     @Override
     public void close() {
-        if (admin != null) {
-            admin.close(Duration.ZERO);
-        }
+        admin.close();
     }
 }

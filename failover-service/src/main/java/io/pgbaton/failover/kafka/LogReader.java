@@ -4,6 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.credentials.signing.RecordSummary;
 import io.pgbaton.failover.run.RequestLedger;
+import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.StartOffsets;
 import io.pgbaton.kafka.VerifyingInterceptor;
@@ -69,7 +70,7 @@ public final class LogReader implements AutoCloseable {
         Map<String, Object> config = settings.reader();
         // verifying a whole fetch of claims at once could take seconds
         this.takeovers = new TakeoverReads(VerifyingInterceptor.detach(config).orElse(null), this::rewind);
-        this.consumer = new KafkaConsumer<>(config);
+        this.consumer = BrokerList.consumer(config);
         try {
             this.offsets = new OffsetLookup(
                     settings, List.of(new TopicPartition(Topic.DECISIONS.topicName(), 0), heartbeatsOf(0)));

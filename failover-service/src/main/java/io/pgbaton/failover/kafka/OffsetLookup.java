@@ -1,5 +1,6 @@
 package io.pgbaton.failover.kafka;
 
+import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.KafkaErrors;
 import io.pgbaton.kafka.StartOffsets;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class OffsetLookup implements AutoCloseable {
 
     /// Keeps the metadata of the topics in `watched` current between lookups.
     OffsetLookup(KafkaSettings settings, List<TopicPartition> watched) {
-        this.consumer = new KafkaConsumer<>(settings.consumer());
+        this.consumer = BrokerList.consumer(settings.consumer());
         consumer.assign(watched);
         consumer.pause(watched);
         watched.forEach(partition -> consumer.seek(partition, 0));

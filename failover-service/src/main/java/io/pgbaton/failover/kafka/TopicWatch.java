@@ -3,8 +3,8 @@ package io.pgbaton.failover.kafka;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.failover.evidence.MonotonicTime;
-import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaErrors;
+import io.pgbaton.kafka.KeptAdmin;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +24,6 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -153,18 +152,17 @@ public final class TopicWatch implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            try (Admin admin = Admin.create(settings.admin());
-                    ClockWatch clock = ClockWatch.of(admin)) {
-                while (!Thread.currentThread().isInterrupted() && !clock.wasSetBack()) {
-                    Thread.sleep(CHECK_INTERVAL);
-                    check(admin);
+        try (KeptAdmin admin = new KeptAdmin(settings.admin())) {
+            while (!Thread.currentThread().isInterrupted()) {
+                Thread.sleep(CHECK_INTERVAL);
+                try {
+                    check(admin.get());
+                } catch (KafkaException e) {
+                    LOG.debug("Failed to check the topics: {}", KafkaErrors.describe(e));
                 }
-            } catch (InterruptedException | InterruptException _) {
-                Thread.currentThread().interrupt();
-            } catch (KafkaException e) {
-                LOG.debug("Failed to check the topics: {}", KafkaErrors.describe(e));
             }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

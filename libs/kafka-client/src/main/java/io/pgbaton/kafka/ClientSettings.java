@@ -1,6 +1,5 @@
 package io.pgbaton.kafka;
 
-import io.pgbaton.credentials.ControlHosts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,9 @@ public final class ClientSettings {
 
     /// The configuration key under which the interceptors find the [RecordSigning].
     private static final String RECORDS = "pgbaton.records";
+
+    /// The configuration key of the [BrokerList].
+    public static final String BROKERS = "pgbaton.brokers";
 
     /// The timings that an operator may configure. Kafka's client doubles each from its initial value to its
     /// maximum, with 20 % jitter.
@@ -133,15 +135,19 @@ public final class ClientSettings {
         return (RecordSigning) Objects.requireNonNull(settings.get(RECORDS), RECORDS);
     }
 
+    static BrokerList brokersOf(Map<String, ?> settings) {
+        return (BrokerList) Objects.requireNonNull(settings.get(BROKERS), BROKERS);
+    }
+
     private static Map<String, Object> common(KafkaEndpoint kafka, String clientId) {
         Map<String, Object> settings = new HashMap<>(kafka.security().settings());
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
         settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
-        if (ControlHosts.isEmbeddedKafka(kafka.bootstrapServers())) {
-            // After an outage, the client would return to the addresses from its start, which may all be replaced.
-            settings.put(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG, "none");
-            settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 30_000);
-        }
+        settings.put(BROKERS, new BrokerList(kafka::bootstrapServers));
+        // A client returns to the bootstrap servers at once if every broker that it knows refuses it. Silent brokers
+        // can keep it busy with connection attempts, and then only this timeout applies.
+        settings.put(CommonClientConfigs.METADATA_RECOVERY_REBOOTSTRAP_TRIGGER_MS_CONFIG, 15_000);
+        settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 30_000);
         for (Backoff backoff : Backoff.values()) {
             settings.putIfAbsent(backoff.initialKey, backoff.initialMillis);
             settings.putIfAbsent(backoff.maximumKey, backoff.initialMillis * backoff.growth);

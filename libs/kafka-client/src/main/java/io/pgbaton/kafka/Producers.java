@@ -40,12 +40,15 @@ public final class Producers {
     public static Refreshable refreshable(Map<String, Object> settings) {
         ProducerConfig config = new ProducerConfig(settings);
         ProducerMetadata metadata = new ExistingTopicsMetadata(config);
+        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+        if (settings.get(ClientSettings.BROKERS) instanceof BrokerList brokers) {
+            brokers.applyTo(metadata);
+        }
         return new Refreshable(construct(config, metadata), metadata);
     }
 
     @SuppressWarnings("unchecked") // reflection loses the type arguments
     private static KafkaProducer<byte[], byte[]> construct(ProducerConfig config, ProducerMetadata metadata) {
-        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
         try {
             Constructor<?> constructor = KafkaProducer.class.getDeclaredConstructor(
                     ProducerConfig.class,

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -14,7 +13,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
-import org.jspecify.annotations.Nullable;
 
 /// Looks up topic IDs, which Kafka's consumer does not expose. A topic gets a new ID whenever it is created, so a
 /// changed ID means that offsets from before are meaningless: Kafka lost its data, the topic was recreated, or this
@@ -25,12 +23,10 @@ public final class TopicInspector implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-    private final Map<String, Object> settings;
-    private @Nullable Admin admin;
-    private boolean closed;
+    private final KeptAdmin admin;
 
     public TopicInspector(KafkaEndpoint bus, String client) {
-        this.settings = ClientSettings.admin(bus, client);
+        this.admin = new KeptAdmin(ClientSettings.admin(bus, client));
     }
 
     /// A topic's ID and its number of partitions.
@@ -43,7 +39,7 @@ public final class TopicInspector implements AutoCloseable {
     public TopicLog describe(String topic, Duration timeout) {
         DescribeTopicsOptions options = new DescribeTopicsOptions().timeoutMs((int) timeout.toMillis());
         TopicDescription description = Objects.requireNonNull(
-                await(admin().describeTopics(List.of(topic), options).allTopicNames())
+                await(admin.get().describeTopics(List.of(topic), options).allTopicNames())
                         .get(topic));
         return new TopicLog(
                 description.topicId().toString(), description.partitions().size());
@@ -61,20 +57,9 @@ public final class TopicInspector implements AutoCloseable {
         }
         Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
         offsets.keySet().forEach(partition -> latest.put(new TopicPartition(topic, partition), OffsetSpec.latest()));
-        return await(admin().listOffsets(latest).all()).entrySet().stream()
+        return await(admin.get().listOffsets(latest).all()).entrySet().stream()
                 .allMatch(end -> end.getValue().offset()
                         >= offsets.getOrDefault(end.getKey().partition(), 0L));
-    }
-
-    /// Created on first use, because the bootstrap host names may not resolve at startup.
-    private synchronized Admin admin() {
-        if (closed) {
-            throw new KafkaException("the service is stopping");
-        }
-        if (admin == null) {
-            admin = Admin.create(settings);
-        }
-        return admin;
     }
 
     /// The admin client's own timeout bounds the wait.
@@ -89,10 +74,7 @@ public final class TopicInspector implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (admin != null) {
-            admin.close(Duration.ZERO);
-        }
+    public void close() {
+        admin.close();
     }
 }

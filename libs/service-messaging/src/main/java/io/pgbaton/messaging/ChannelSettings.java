@@ -1,5 +1,6 @@
 package io.pgbaton.messaging;
 
+import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.ClientSettings;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.TopicInspector;
@@ -58,6 +59,13 @@ public class ChannelSettings implements ClientCustomizer<Map<String, Object>> {
     /// Returns the settings for a consumer of the given channel.
     Map<String, Object> consumer(String channel) {
         return ClientSettings.consumer(kafka, clientId(channel));
+    }
+
+    /// Returns the servers that a channel's consumer returns to when it has lost all brokers.
+    BrokerList brokers(Config channel) {
+        String servers = channel.getOptionalValue(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, String.class)
+                .orElseGet(kafka::bootstrapServers);
+        return new BrokerList(new KafkaEndpoint(servers, kafka.security())::bootstrapServers);
     }
 
     TopicInspector topicInspector() {

@@ -1,5 +1,6 @@
 package io.pgbaton.messaging;
 
+import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.TopicInspector;
 import io.pgbaton.service.SteadyClock;
 import io.quarkus.runtime.ShutdownEvent;
@@ -208,9 +209,13 @@ public class ReconnectingKafkaConnector implements InboundConnector {
         if (!startOffsets.isEmpty()) {
             listener.onReading(channel.name(), startOffsets.size());
         }
+        BrokerList brokers = settings.brokers(channel.config());
         ScheduledFuture<?> progressCheck = scheduler.scheduleWithFixedDelay(
-                () -> session.checkProgress(
-                        consumer, client -> checkPartitionCount(channel, startOffsets.size(), client)),
+                () -> session.checkProgress(consumer, client -> {
+                    // SmallRye creates the client on its own thread, at some time after this method.
+                    brokers.applyTo(client);
+                    checkPartitionCount(channel, startOffsets.size(), client);
+                }),
                 CHECK_INTERVAL_MILLIS,
                 CHECK_INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);

@@ -53,7 +53,7 @@ public final class AgentKafka implements AutoCloseable {
         this.claims = new ClaimSender(producer, leases, listener, node);
         this.views = new ViewRequester(node, listener::lacksView, this::sendRequest, clock);
         this.decisions = new DecisionReader(kafka, node.cluster(), AgentProducer.clientOf(node), listener, clock);
-        this.topicId = new TopicIdWatch(kafka, AgentProducer.clientOf(node), producer, reports, decisions);
+        this.topicId = new TopicIdWatch(kafka, AgentProducer.clientOf(node), reports, decisions);
     }
 
     /// Starts the heartbeat sender. Call this first, because the lease depends on it.

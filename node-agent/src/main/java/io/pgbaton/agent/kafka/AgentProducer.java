@@ -101,16 +101,8 @@ public final class AgentProducer implements AutoCloseable {
 
     private synchronized void discardWhenBroken(Producers.Refreshable failed, Exception failure) {
         if (!(failure instanceof RetriableException) && failed == producer) {
-            discard();
-        }
-    }
-
-    /// Makes the next send start from the current bootstrap servers.
-    synchronized void discard() {
-        Producers.Refreshable current = producer;
-        if (current != null) {
             producer = null;
-            Thread.ofVirtual().start(() -> current.producer().close(java.time.Duration.ZERO));
+            Thread.ofVirtual().start(() -> failed.producer().close(java.time.Duration.ZERO));
         }
     }
 

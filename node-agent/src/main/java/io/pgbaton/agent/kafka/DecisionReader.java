@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
 import io.pgbaton.credentials.signing.ClusterFilter;
+import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.KafkaEndpoint;
 import io.pgbaton.kafka.KafkaErrors;
@@ -161,7 +162,7 @@ public final class DecisionReader implements Runnable {
         if (filtering) {
             settings.put(VerifyingInterceptor.FILTER, filter);
         }
-        return new KafkaConsumer<>(settings);
+        return BrokerList.consumer(settings);
     }
 
     private void follow(KafkaConsumer<byte[], byte[]> consumer, ClusterFilter filter) {

@@ -27,8 +27,7 @@ final class TopicIdWatch {
 
     private final KafkaEndpoint kafka;
     private final String client;
-    private final AgentProducer producer;
-    private final BrokerListWatch brokers;
+
     private final ReportSender reports;
     private final DecisionReader reader;
     private @Nullable Uuid known;
@@ -37,22 +36,16 @@ final class TopicIdWatch {
     /// The first run leaves the CPU to the startup of the agent.
     private boolean started;
 
-    TopicIdWatch(
-            KafkaEndpoint kafka, String client, AgentProducer producer, ReportSender reports, DecisionReader reader) {
+    TopicIdWatch(KafkaEndpoint kafka, String client, ReportSender reports, DecisionReader reader) {
         this.kafka = kafka;
         this.client = client;
-        this.producer = producer;
-        this.brokers = new BrokerListWatch(kafka.bootstrapServers());
+
         this.reports = reports;
         this.reader = reader;
     }
 
     void update() throws InterruptedException {
-        String servers = kafka.bootstrapServers();
-        if (brokers.shouldReconnect(servers, reports.ackAgeMillis())) {
-            LOG.info("The control hosts have changed; reconnecting to Kafka at {}", servers);
-            producer.discard();
-        }
+
         long failures = reports.failedCount();
         long restarts = reader.restarts();
         if (restarts != checkedAtRestarts) {
