@@ -52,10 +52,37 @@ keep_keeper() {
         $priority sh "$home/lib/keeper.sh" "$conf" $$ 8>&- 9>&- &
         stat_of $!
         keeper=$! keeper_started=$started keeper_due=$((now + KEEPER_RETRY))
+    elif [ -n "${retiring:-}" ] && keeper_has_renewed; then
+        stop_retiring_keeper
+    fi
+}
+
+keeper_has_renewed() {
+    { read -r pid; } 2>/dev/null <"$runtime/keeper.pid" && [ "$pid" = "$keeper" ]
+}
+
+# After a reload, the working keeper runs until its successor has renewed the lease. On a busy host, a new one needs
+# longer than a lease to start.
+replace_keeper() {
+    if alive "${retiring:-}" "${retiring_started:-}" && ! keeper_has_renewed; then
+        stop_current_keeper
+    else
+        stop_retiring_keeper
+        retiring=${keeper:-} retiring_started=${keeper_started:-} keeper='' keeper_started='' keeper_due=0
     fi
 }
 
 stop_keeper() {
+    stop_current_keeper
+    stop_retiring_keeper
+}
+
+stop_current_keeper() {
     ! alive "${keeper:-}" "${keeper_started:-}" || kill -9 "$keeper" 2>/dev/null
     keeper='' keeper_started='' keeper_due=0
+}
+
+stop_retiring_keeper() {
+    ! alive "${retiring:-}" "${retiring_started:-}" || kill -9 "$retiring" 2>/dev/null
+    retiring='' retiring_started=''
 }

@@ -18,7 +18,7 @@ keep_guard() {
     find_priority
     raise_own_priority
     open_runtime
-    stop_keeper
+    replace_keeper
     adopt_agent
     cancel_stop
     log INFO "Guarding $data${cgroup:+, with the server in a dedicated cgroup}"

@@ -170,7 +170,7 @@ final class AgentHandover {
         boolean awaitsGrants = !ready && awaitsGrants();
         if (ready || awaitsGrants) {
             Pause.millis(POLL_MILLIS);
-        } else if (prepared.producer().prepare(Topic.HEARTBEATS)) {
+        } else if (prepared.producer().prepare(Topic.HEARTBEATS) || isLeaseHeldWithoutKafka()) {
             ready = true;
             deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
             LOG.info("Ready to take over from the running agent");
@@ -194,6 +194,15 @@ final class AgentHandover {
                 && new LeaseRenewals(state)
                         .ofAgent()
                         .filter(lease -> lease.peer() > clock.ceiling())
+                        .isPresent();
+    }
+
+    /// Whether the old agent cannot reach Kafka either, so that the lease loses nothing with this one.
+    private boolean isLeaseHeldWithoutKafka() {
+        return keeper.hasRenewed()
+                && new LeaseRenewals(state)
+                        .ofAgent()
+                        .filter(lease -> lease.bus() < clock.floor())
                         .isPresent();
     }
 

@@ -127,8 +127,12 @@ public final class LeaseKeeper implements GrantSender.Listener {
     private void update(LeaseClock next) {
         if (next.until() > lease.clock().until()
                 || next.peerUntil() > lease.clock().peerUntil()) {
-            renewed |= renewals.write(
+            boolean written = renewals.write(
                     role, next.record(clock.boot(), directory.path().toString()));
+            if (written && !renewed && role == LeaseRenewals.Renewer.KEEPER) {
+                renewals.announceKeeper();
+            }
+            renewed |= written;
         }
         lease = lease.with(next);
     }

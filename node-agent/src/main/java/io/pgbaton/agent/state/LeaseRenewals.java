@@ -46,6 +46,16 @@ public final class LeaseRenewals {
         }
     }
 
+    /// Shows the guard that this keeper works, so that it can stop the previous one.
+    public void announceKeeper() {
+        try {
+            AtomicFiles.replace(
+                    directory().resolve("keeper.pid"), ProcessHandle.current().pid() + "\n");
+        } catch (IOException _) {
+            // The previous keeper runs until the lease ends or the guard is reloaded.
+        }
+    }
+
     /// Returns the lease file with the agent's own renewals.
     public Optional<LeaseRecord> ofAgent() {
         return read(state.resolve("lease")).map(lease -> extend(lease, Renewer.AGENT));
