@@ -43,6 +43,8 @@ class ControlHostsTest {
             for (String host : ControlPlane.HOSTS) {
                 control.lose(host);
             }
+            control.restartKafkaWithOtherQuorum();
+            control.losePowerTogether();
         }
     }
 

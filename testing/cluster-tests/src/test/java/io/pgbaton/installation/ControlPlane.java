@@ -106,6 +106,37 @@ record ControlPlane(DebianHosts hosts) {
         }
     }
 
+    /// Only the first two hosts return, although the third was the last that the clients knew.
+    void restartKafkaWithOtherQuorum() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        for (String host : HOSTS) {
+            hosts.run(host, "systemctl stop pgbaton-kafka");
+            orders.awaitWrites();
+        }
+        hosts.eventually("control", "! pgbaton service status");
+        hosts.powerOff("control3");
+        HOSTS.subList(0, 2).forEach(host -> hosts.run(host, "systemctl start --no-block pgbaton-kafka"));
+        assertFailoverReturns(orders, before);
+    }
+
+    void losePowerTogether() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        HOSTS.forEach(hosts::powerOff);
+        hosts.boot("control");
+        hosts.boot("control2");
+        assertFailoverReturns(orders, before);
+    }
+
+    private void assertFailoverReturns(OrdersCluster orders, String before) throws IOException {
+        hosts.eventually("control", "pgbaton service status --name orders");
+        assertThat(orders.state()).isEqualTo(before);
+        orders.crashAndRecover("control");
+        hosts.boot("control3");
+        awaitRedundancy("control");
+    }
+
     /// The file is edited on only one host, which is not the CA host.
     void subscribe() {
         hosts.run("control2", """

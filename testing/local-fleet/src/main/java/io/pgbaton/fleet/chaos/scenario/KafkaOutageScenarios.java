@@ -2,19 +2,24 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.fleet.access.ReadinessProbe;
 import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.FleetNeed;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.Testbed;
 import io.pgbaton.fleet.demo.HistoryAudit;
+import io.pgbaton.fleet.plan.ServiceInstance;
+import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
+import io.pgbaton.fleet.run.Host;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,16 @@ final class KafkaOutageScenarios {
                         "the brokers restart one by one",
                         KafkaOutageScenarios::restartBrokers),
                 new Scenario("kafka-down", "all brokers are down for 2 minutes", KafkaOutageScenarios::stopKafka),
+                new Scenario(
+                        "other-quorum",
+                        "the brokers stop one by one, and the first two return; then all are killed, and two return",
+                        KafkaOutageScenarios::returnAsOtherQuorum),
+                new Scenario(
+                        0,
+                        "reloads-without-kafka",
+                        "the primary's agent is reloaded ten times without Kafka, at a load of 4 per core",
+                        Expectation.DELAYED,
+                        KafkaOutageScenarios::reloadWithoutKafka),
                 new Scenario(
                                 "kafka-data-lost",
                                 "Kafka loses its data, then the primary crashes",
@@ -79,6 +94,51 @@ final class KafkaOutageScenarios {
     private static void stopKafka(Testbed testbed) {
         testbed.hosts().kill(testbed.brokerHosts());
         testbed.hold(Duration.ofMinutes(2), SHORT_OUTAGE);
+        testbed.startBrokers();
+        testbed.awaitKafkaLeases();
+    }
+
+    private static void returnAsOtherQuorum(Testbed testbed) {
+        for (FleetComponent broker : testbed.brokers().subList(0, 2)) {
+            broker.stop();
+            testbed.hold(LEASE);
+        }
+        // Without a controller, the last broker's shutdown lasts until the service manager kills it.
+        testbed.brokers().getLast().kill();
+        startQuorum(testbed);
+        testbed.hosts().kill(testbed.brokerHosts());
+        startQuorum(testbed);
+    }
+
+    private static void startQuorum(Testbed testbed) {
+        testbed.brokers().subList(0, 2).forEach(FleetComponent::start);
+        long begin = System.nanoTime();
+        testbed.awaitKafkaLeases();
+        for (ServiceInstance service : testbed.fleet().plan().failovers()) {
+            testbed.poll(
+                    service.name() + " to become ready",
+                    new ReadinessProbe(service, testbed.fleet().login())::isReady);
+        }
+        testbed.checkDuration("failover available", Testbed.millisSince(begin), RESTORE_LIMIT);
+        testbed.startBrokers();
+        testbed.poll("the third broker to be in sync", testbed.kafkaOperator()::isFullyReplicated);
+    }
+
+    private static void reloadWithoutKafka(Testbed testbed) {
+        Host host = testbed.host(testbed.primary());
+        testbed.awaitKeeper();
+        testbed.hosts().kill(testbed.brokerHosts());
+        try (HostLoad load = HostLoad.onCpu(4)) {
+            for (int reload = 0; reload < 10; reload++) {
+                Optional<ProcessId> old = host.agent();
+                host.reload();
+                testbed.poll(
+                        "a new agent",
+                        () -> host.isAgentRunning() && !host.agent().equals(old));
+                testbed.hold(LEASE);
+            }
+            testbed.check(load.isRunning(), "the load ended early");
+        }
         testbed.startBrokers();
         testbed.awaitKafkaLeases();
     }
