@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.SystemId;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.FailoverEvent;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
@@ -76,6 +77,20 @@ class SteadyTest {
         world.run(Duration.ofSeconds(3));
         assertThat(world.count(EventKind.STANDBY_RECOVERY)).isEqualTo(1);
         assertThat(world.view().member(new NodeId(2)).orElseThrow().electable()).isTrue();
+    }
+
+    @Test
+    void givesTheOldPrimaryOfASwitchoverTimeToRejoin() {
+        world.submit(new Request.Switchover(new NodeId(2), false, null));
+        assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(5)))
+                .isTrue();
+        world.get(1).state = ServerState.STOPPED;
+        world.get(1).ignoresCommands = true;
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.count(EventKind.STANDBY_FAILURE)).isZero();
+
+        world.run(Duration.ofSeconds(20));
+        assertThat(world.count(EventKind.STANDBY_FAILURE)).isEqualTo(1);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
+import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
@@ -20,6 +21,7 @@ public final class StandbyHealthEvents {
 
     private static final Duration MIN_DOWN_TIME = Duration.ofSeconds(3);
     private static final Duration MIN_UP_TIME = Duration.ofSeconds(1);
+    private static final Duration REJOIN_TIME = Duration.ofSeconds(30);
 
     private final Situation situation;
     private final DecisionBuilder draft;
@@ -59,7 +61,20 @@ public final class StandbyHealthEvents {
     }
 
     private boolean isDown(NodeId node) {
-        return isSilent(node) || hasBeenIn(node, NodeCondition.DOWN, MIN_DOWN_TIME);
+        return isSilent(node)
+                || (hasBeenIn(node, NodeCondition.DOWN, MIN_DOWN_TIME) && !isRejoiningAfterShutdown(node));
+    }
+
+    /// A switchover stops the old primary cleanly, and its agent prepares the rejoin before it starts the server.
+    private boolean isRejoiningAfterShutdown(NodeId node) {
+        return situation.isMarked(Milestone.of(Milestone.Kind.REJOIN_SENT, node))
+                && !situation.phaseLasted(REJOIN_TIME)
+                && !situation.of(node).isStopping()
+                && situation
+                        .of(node)
+                        .heartbeat()
+                        .filter(last -> last.server().state() == ServerState.STOPPED)
+                        .isPresent();
     }
 
     private boolean isUp(NodeId node) {
