@@ -78,7 +78,7 @@ final class MoveMessages {
             case Move.Promote _ -> "promote this node";
             case Move.Freeze _ -> "freeze replication";
             case Move.Follow follow -> "follow node " + follow.upstream();
-            case Move.Rejoin rejoin -> "rejoin node " + rejoin.upstream();
+            case Move.Rejoin rejoin -> "rejoin as a standby of node " + rejoin.upstream();
             case Move.Clone clone -> "clone from node " + clone.upstream();
             case Move.Adopt adopt -> "adopt view " + adopt.view();
             case Move.Start _, Move.Resume _ -> "start PostgreSQL";
