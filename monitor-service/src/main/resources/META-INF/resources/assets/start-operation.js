@@ -5,7 +5,7 @@ import { openDialog } from "./dialog.js";
 
 /**
  * @typedef {Record<string, string | boolean>} Values
- * @typedef {{ cluster: string, stage: string, message: string }} ClusterPlan
+ * @typedef {{ cluster: string, stage: string, message: string, warnings?: string[] }} ClusterPlan
  * @typedef {{ title: string, text: string, fields: object[], action: (values: Values) => object }} OperationKind
  */
 
@@ -53,7 +53,7 @@ function submit(kind, values, dryRun) {
  * @param {ClusterPlan[]} plans
  */
 function preview(plans) {
-  const urgency = (/** @type {ClusterPlan} */ plan) => (plan.stage === "FAILED" ? 2 : Number(plan.message.includes("warning: ")));
+  const urgency = (/** @type {ClusterPlan} */ plan) => (plan.stage === "FAILED" ? 2 : Math.min(plan.warnings?.length ?? 0, 1));
   const lines = [...plans].sort((a, b) => urgency(b) - urgency(a)).slice(0, MAX_PLANS_SHOWN)
     .map(({ cluster, message }) => `${cluster}: ${message}`);
   if (plans.length > lines.length) lines.push(`and ${plans.length - lines.length} more clusters`);

@@ -37,10 +37,16 @@ final class OperationWatch {
         if (json) {
             session.printJson(status);
         } else {
-            status.clusters()
-                    .forEach(each -> session.print(each.cluster() + ": "
-                            + (each.message().isEmpty() ? each.stage().word() : each.message())));
+            status.clusters().forEach(each -> session.print(format(status, each)));
         }
+    }
+
+    /// Prints each changed access rule on its own line, as in a diff.
+    static String format(OperationStatus status, OperationStatus.ClusterProgress each) {
+        if (status.operation().action().changesAccess() && each.lines().size() > 1) {
+            return each.cluster() + ":\n  " + String.join("\n  ", each.lines());
+        }
+        return each.cluster() + ": " + (each.message().isEmpty() ? each.stage().word() : each.message());
     }
 
     ExitCode follow(OperationStatus first, Duration timeout) {

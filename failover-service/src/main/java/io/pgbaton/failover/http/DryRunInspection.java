@@ -80,7 +80,7 @@ final class DryRunInspection {
     Optional<String> warning(ClusterId cluster) {
         return Optional.of(String.join(", ", awaited(cluster)))
                 .filter(names -> !names.isEmpty())
-                .map(names -> "warning: this plan uses only the periodic reports of " + names);
+                .map(names -> "this plan uses only the periodic reports of " + names);
     }
 
     /// Adds the agents' verdict to the plan of one cluster.
@@ -95,11 +95,8 @@ final class DryRunInspection {
                                 .stream()))
                 .findFirst();
         return rejection
-                .or(() -> warning(plan.cluster()))
-                .map(line -> new OperationStatus.ClusterProgress(
-                        plan.cluster(),
-                        rejection.isPresent() ? OperationTask.Stage.FAILED : plan.stage(),
-                        plan.message() + "; " + line))
+                .map(line -> plan.with(OperationTask.Stage.FAILED, line))
+                .or(() -> warning(plan.cluster()).map(plan::withWarning))
                 .orElse(plan);
     }
 }

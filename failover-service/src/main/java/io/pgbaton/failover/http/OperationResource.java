@@ -144,10 +144,7 @@ public class OperationResource {
         } else if (clusters.stream().allMatch(cluster -> caller.may(AccessRole.ADMIN, cluster))) {
             amend = DryRunInspection.of(service, clusters, operation)::amend;
         } else {
-            amend = plan -> new OperationStatus.ClusterProgress(
-                    plan.cluster(),
-                    plan.stage(),
-                    plan.message() + "; warning: the nodes validate a dry run only for an administrator");
+            amend = plan -> plan.withWarning("the nodes validate a dry run only for an administrator");
         }
         return clusters.stream()
                 .map(cluster -> preview(fleet, cluster, operation))

@@ -305,6 +305,7 @@ public record TaskPlan(Situation situation, Operation operation) {
         ClientAccess access = situation.managed().clientAccess();
         lines.addAll(access.rules().differencesTo(access.after(operation)));
         Optional<String> obstacle = informed ? obstacle() : Optional.empty();
+        List<String> warnings = new ArrayList<>();
         if (isRestart() && !informed) {
             lines.add(operation.action().describe());
         } else if (obstacle.isEmpty() && isUnnecessary()) {
@@ -317,14 +318,19 @@ public record TaskPlan(Situation situation, Operation operation) {
             steps().stream()
                     .filter(_ -> obstacle.isEmpty())
                     .flatMap(this::warnings)
-                    .forEach(warning -> lines.add("warning: " + warning));
+                    .forEach(warnings::add);
         }
 
-        obstacle.ifPresent(why -> lines.add("not ready: " + why));
-        if (!informed) {
-            lines.add("readiness not checked, because another failover service owns the cluster");
+        OperationStatus.ClusterProgress plan =
+                new OperationStatus.ClusterProgress(cluster, Stage.WAITING, String.join("; ", lines), lines, List.of());
+        for (String warning : warnings) {
+            plan = plan.withWarning(warning);
         }
-        return new OperationStatus.ClusterProgress(
-                cluster, obstacle.isPresent() ? Stage.FAILED : Stage.WAITING, String.join("; ", lines));
+        if (obstacle.isPresent()) {
+            return plan.with(Stage.FAILED, "not ready: " + obstacle.get());
+        }
+        return informed
+                ? plan
+                : plan.with(Stage.WAITING, "readiness not checked, because another failover service owns the cluster");
     }
 }

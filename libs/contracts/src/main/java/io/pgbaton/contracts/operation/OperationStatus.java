@@ -1,7 +1,10 @@
 package io.pgbaton.contracts.operation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.pgbaton.contracts.id.ClusterId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The progress or the plan of an operation, as returned by the failover service's API.
@@ -23,7 +26,39 @@ public record OperationStatus(
 
     /// One cluster's current step or result. In a plan, `message` lists the steps, and the stage is `FAILED` if the
     /// cluster is not ready.
-    public record ClusterProgress(ClusterId cluster, OperationTask.Stage stage, String message) {}
+    ///
+    /// @param lines the parts of a plan's `message`; older services omit them
+    /// @param warnings those of the `lines` that are warnings, without their prefix
+    public record ClusterProgress(
+            ClusterId cluster, OperationTask.Stage stage, String message, List<String> lines, List<String> warnings) {
+
+        @JsonCreator
+        public ClusterProgress {
+            lines = lines == null ? List.of() : List.copyOf(lines);
+            warnings = warnings == null ? List.of() : List.copyOf(warnings);
+        }
+
+        public ClusterProgress(ClusterId cluster, OperationTask.Stage stage, String message) {
+            this(cluster, stage, message, List.of(), List.of());
+        }
+
+        /// Appends a line to a plan, and sets its stage.
+        public ClusterProgress with(OperationTask.Stage next, String line) {
+            List<String> all = new ArrayList<>(lines.isEmpty() && !message.isEmpty() ? List.of(message) : lines);
+            all.add(line);
+            return new ClusterProgress(cluster, next, String.join("; ", all), all, warnings);
+        }
+
+        public ClusterProgress withWarning(String warning) {
+            ClusterProgress longer = with(stage, "warning: " + warning);
+            return new ClusterProgress(
+                    cluster,
+                    stage,
+                    longer.message,
+                    longer.lines,
+                    Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+        }
+    }
 
     public OperationStatus summary() {
         return new OperationStatus(
