@@ -12,6 +12,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.failover.decide.election.MemberReports;
+import io.pgbaton.failover.decide.state.Blockage;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.FailoverRules;
@@ -24,9 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A condition that prevents an automatic failover from starting, with advice on how to lift it. It does not stop a
-/// failover in progress, which would leave the cluster worse off, and it does not block operator requests.
-public record FailoverHold(Reason reason, String details, String advice) {
+/// A condition that prevents an automatic failover from starting. It does not stop a failover in progress, which would
+/// leave the cluster worse off, and it does not block operator requests.
+public record FailoverHold(Reason reason, String details) {
 
     /// How long the flapping limit waits for the primary's server to restart before a standby takes over.
     private static final Duration FLAPPING_RESTART_TIMEOUT = Duration.ofSeconds(10);
@@ -52,11 +53,8 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .view()
                 .policy()
                 .paused()
-                .map(
-                        pause -> new FailoverHold(
-                                Reason.PAUSED,
-                                "paused by " + pause.by() + ": " + pause.reason() + end(pause),
-                                "run `pgbaton service unpause` to resume automatic failover, or `pgbaton cluster accept-loss` to promote an available standby"));
+                .map(pause -> new FailoverHold(
+                        Reason.PAUSED, "paused by " + pause.by() + ": " + pause.reason() + end(pause)));
     }
 
     private static String end(ClusterPolicy.Pause pause) {
@@ -75,11 +73,7 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .filter(_ ->
                         isRestartAwaited(situation, situation.rules().timeouts().promotion())
                                 || situation.isProgressing(situation.primary()))
-                .map(
-                        why -> new FailoverHold(
-                                Reason.RESTART_IN_PLACE,
-                                why,
-                                "a standby takes over if the restart fails; run `pgbaton standby promote` to fail over immediately"));
+                .map(why -> new FailoverHold(Reason.RESTART_IN_PLACE, why));
     }
 
     /// A restart serves the clients better than a standby that would fail them (rule P7).
@@ -115,15 +109,11 @@ public record FailoverHold(Reason reason, String details, String advice) {
                 .failedOver()
                 .filter(last -> !last.acknowledged())
                 .filter(last -> age(situation, last).compareTo(options.minimumInterval()) < 0)
-                .map(
-                        last -> new FailoverHold(
-                                Reason.FAILED_OVER_LATELY,
-                                "the last failover was " + age(situation, last).toSeconds()
-                                        + " s ago, minimum-failover-interval is "
-                                        + options.minimumInterval().toSeconds() + " s",
-                                options.whenPrimaryGone()
-                                        ? "the primary is restarted in place, and a standby takes over if that fails; run `pgbaton cluster acknowledge` to fail over immediately"
-                                        : "run `pgbaton cluster acknowledge` to acknowledge the last failover and allow this one"));
+                .map(last -> new FailoverHold(
+                        Reason.FAILED_OVER_LATELY,
+                        "the last failover was " + age(situation, last).toSeconds()
+                                + " s ago, minimum-failover-interval is "
+                                + options.minimumInterval().toSeconds() + " s"));
     }
 
     /// Uses the absolute value, so that a wall clock that was set back cannot extend the hold beyond the interval.
@@ -131,23 +121,9 @@ public record FailoverHold(Reason reason, String details, String advice) {
         return Duration.between(last.at(), situation.now().instant()).abs();
     }
 
-    /// Emits one event per loss of the primary.
-    void emitOnce(Situation situation, DecisionBuilder draft) {
-        Milestone emitted = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
-        if (situation.isMarked(emitted)) {
-            return;
-        }
-        draft.mark(emitted);
-        draft.emit(EventDraft.of(
-                        EventKind.FAILOVER_REFUSED,
-                        "Primary " + situation.primaryName() + " is down, but no failover was started: "
-                                + reason.meaning() + " (" + details + ")")
-                .failed()
-                .about(situation.primary())
-                .withOccurrence(reason.name() + situation.now().instant())
-                .because(reason)
-                .with("advice", advice));
-        draft.explainNow(explanation(situation), reason.name() + situation.now().instant());
+    Blockage blockage(Situation situation) {
+        return new Blockage(
+                reason, situation.primaryName() + " is down; " + details, () -> Optional.of(explanation(situation)));
     }
 
     /// Reports that a primary whose loss was reported is writable again without an election. A heartbeat from its

@@ -68,6 +68,7 @@ public final class FailoverPolicy {
             case Phase.Halted halted -> new WhileHalted(situation, halted, draft).decide();
         }
         new OperationCoordinator(situation, draft).decide();
+        new ObstacleReport(situation, draft).update();
         return draft.result();
     }
 

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -64,7 +63,8 @@ record WhatIfAnalysis(Situation live) {
         Explanation.Change change = election.decided().change();
         NodeId chosen = change.chosen();
         List<String> blockers = new ArrayList<>();
-        hold.ifPresent(one -> blockers.add(one.details() + "; " + one.advice()));
+        hold.ifPresent(one -> blockers.add(one.details() + ". "
+                + new Remedies(simulated).of(one.reason(), one.details()).advice()));
         if (chosen == null) {
             blockers.add(election.decided().reason().meaning());
             live.view().members().stream()
@@ -181,8 +181,11 @@ record WhatIfAnalysis(Situation live) {
         Situation situation = new Situation(state, simulated.defaults(), simulated.now(), simulated.operations());
         DecisionBuilder draft = new DecisionBuilder(situation);
         new WhileFreezing(situation, freezing, draft).decide();
-        return Objects.requireNonNull(
-                draft.explained(), "an election whose timeouts have expired must end in a choice or a refusal");
+        return Optional.ofNullable(draft.explained())
+                .or(() -> draft.blockage()
+                        .flatMap(blockage -> blockage.explanation().get()))
+                .orElseThrow(() -> new IllegalStateException(
+                        "an election whose timeouts have expired must end in a choice or a refusal"));
     }
 
     private static ClusterEvidence promised(Situation simulated, Phase.Freezing freezing) {

@@ -78,14 +78,15 @@ public final class WhileFreezing {
         if (!mayChoose()) {
             keepWaiting();
         } else if (leaseEnd.extendedBy().isPresent()) {
-            events.reportLeaseExtensionOnce(leaseEnd.extendedBy().get());
+            events.reportLeaseExtension(leaseEnd.extendedBy().get());
             ElectionCommands.resendFreeze(situation, draft, freezing);
         } else {
             new ElectionChoice(situation, freezing, answers, leaseEnd, draft).choose();
         }
         if (!draft.hasChange() && (freezing.released() || lease.hasEnded())) {
-            events.reportRecoveryOnce(recovery.nodes());
+            events.reportRecovery(recovery.nodes());
         }
+        events.reportLongWait();
         Membership.replaceAgents(situation, draft);
     }
 
@@ -182,7 +183,7 @@ public final class WhileFreezing {
                 && recovery.nodes().isEmpty()
                 && situation.phaseLasted(situation.rules().timeouts().election())
                 && (answers.missing().isEmpty() || situation.phaseLasted(FIRST_RESPONSE_TIMEOUT))) {
-            events.refuseOnce(Reason.NO_CANDIDATE, events.describeMissingPromises());
+            events.refuse(Reason.NO_CANDIDATE, events.describeMissingPromises());
         }
         // an agent responds to every freeze, so a lost response costs one second instead of a new election
         ElectionCommands.resendFreeze(situation, draft, freezing);

@@ -15,6 +15,7 @@ import io.pgbaton.failover.decide.election.RecoveryWait;
 import io.pgbaton.failover.decide.membership.AgentReplacement;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
+import io.pgbaton.failover.decide.state.Blockage;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Situation;
@@ -58,6 +59,7 @@ public final class WhileHalted {
                         || AgentReplacement.isPrimaryReplaced(situation)
                         || (quorum ? areCommitsProvable() : isEligibleStandbyUp()));
         if (paused || !electable) {
+            draft.block(Blockage.unexplained(halted.reason(), evidence()));
             draft.proveSilence(lease);
             RequestDispatcher.process(situation, draft);
             Membership.replaceAgents(situation, draft);
@@ -69,6 +71,15 @@ public final class WhileHalted {
                 draft,
                 new Phase.Freezing(situation.nextTerm(), cause, released, null),
                 "A missing node is back; opening a new election");
+    }
+
+    /// The explanation of the halt is lost if another instance has taken over since.
+    private String evidence() {
+        return Optional.ofNullable(situation.state().memory().explained()).stream()
+                .flatMap(explained -> explained.candidates().stream())
+                .map(node -> node.name() + " " + node.why())
+                .reduce((one, other) -> one + "; " + other)
+                .orElse("the cluster is halted");
     }
 
     /// The election waits for such a node and reports that, whereas a halt advises accepting the loss (rule F4b).

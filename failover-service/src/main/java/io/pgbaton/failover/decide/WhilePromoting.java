@@ -23,6 +23,7 @@ import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.LastHeartbeat;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -135,8 +136,13 @@ public final class WhilePromoting {
             case PAUSED -> Reason.PAUSED;
             default -> Reason.PROMOTION_TIMED_OUT;
         };
+        // The candidates take turns, so all of them have failed when one fails again (rule E3).
+        boolean again = situation.isMarked(Milestone.of(Milestone.Kind.PROMOTION_FAILED, situation.primary()));
         if (recordedCause == Reason.PROMOTION_TIMED_OUT) {
             draft.mark(Milestone.of(Milestone.Kind.PROMOTION_FAILED, situation.primary()));
+        }
+        if (again) {
+            draft.mark(Milestone.of(Milestone.Kind.CANDIDATES_EXHAUSTED));
         }
         String failure = situation.primaryName() + " did not become primary under term "
                 + situation.view().term() + ": " + cause.meaning();
@@ -148,7 +154,13 @@ public final class WhilePromoting {
         draft.emit(EventDraft.of(EventKind.PROMOTE_ERROR, failure)
                 .failed()
                 .about(situation.primary())
-                .because(cause));
+                .because(cause)
+                .with(
+                        again
+                                ? new Remedies(situation)
+                                        .of(Reason.PROMOTION_TIMED_OUT, "every candidate has failed; " + failure)
+                                        .facts()
+                                : Map.of()));
     }
 
     private void becomeSteady(Heartbeat heartbeat) {
@@ -162,6 +174,7 @@ public final class WhilePromoting {
                 following(reign),
                 new DecisionBuilder.Justification(Reason.PROMOTED, explanation));
         events.emit(reign.timeline());
+        draft.clear(Milestone.of(Milestone.Kind.CANDIDATES_EXHAUSTED));
         situation
                 .view()
                 .servers()

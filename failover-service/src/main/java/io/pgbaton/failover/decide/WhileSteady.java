@@ -78,7 +78,7 @@ public final class WhileSteady {
             return;
         }
         if (hold.isPresent()) {
-            hold.get().emitOnce(situation, draft);
+            draft.block(hold.get().blockage(situation));
             RequestDispatcher.process(situation, draft);
             Membership.replaceAgents(situation, draft);
             return;

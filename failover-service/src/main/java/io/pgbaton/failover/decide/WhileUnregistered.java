@@ -6,6 +6,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.request.RequestDispatcher;
+import io.pgbaton.failover.decide.state.Blockage;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
@@ -57,7 +58,7 @@ public final class WhileUnregistered {
         if (!situation.isMarked(FIRST_OFFER)) {
             draft.mark(FIRST_OFFER);
         } else if (situation.isDue(FIRST_OFFER, REPORT_AFTER)) {
-            reportOnce(newest.get());
+            draft.block(blockage(newest.get()));
         }
         RequestDispatcher.process(situation, draft);
     }
@@ -126,22 +127,10 @@ public final class WhileUnregistered {
                 .because(Reason.VIEW_RESTORED));
     }
 
-    private void reportOnce(ClusterView view) {
-        Milestone reported = Milestone.of(Milestone.Kind.REFUSAL_REPORTED);
-        if (situation.isMarked(reported)) {
-            return;
-        }
-        draft.mark(reported);
+    private Blockage blockage(ClusterView view) {
         String missing = missing(view).stream().map(view::nameOf).collect(Collectors.joining(", "));
-        String advice = "Start the agent of " + (missing.isEmpty() ? "the last primary" : missing)
-                + ". If that is impossible, make sure that every unreachable node is stopped, then run: "
-                + "pgbaton cluster accept-loss --cluster " + view.cluster() + " --unreachable-stopped";
-        draft.emit(EventDraft.of(
-                        EventKind.FAILOVER_REFUSED,
-                        "Automatic failover is unavailable: " + Reason.VIEW_UNCONFIRMED.meaning() + ". " + advice)
-                .failed()
-                .withOccurrence(situation.now().instant().toString())
-                .because(Reason.VIEW_UNCONFIRMED)
-                .with("advice", advice));
+        return Blockage.unexplained(
+                Reason.VIEW_UNCONFIRMED,
+                "no view from the agent of " + (missing.isEmpty() ? "the last primary" : missing));
     }
 }

@@ -78,7 +78,7 @@ class DecisionExplanationTest {
                 .allMatch(age -> age != null && age < 1000);
         assertThat(candidateReasons(explanation))
                 .containsExactly(
-                        "n2*: the node has the most advanced WAL position",
+                        "n2*: no other candidate has more WAL than the node (tied with n3)",
                         "n3: has a higher node ID",
                         "n1: is the primary that was lost");
         assertThat(explanation.phases()).containsOnlyKeys("detected", "frozen", "answered", "decided", "promoted");

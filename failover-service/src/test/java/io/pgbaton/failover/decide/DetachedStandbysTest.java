@@ -36,7 +36,7 @@ class DetachedStandbysTest {
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details())
                 .contains(
                         "no standby was electable when n1 was lost; down, detached or priority 0: n2, n3",
-                        "pgbaton cluster accept-loss --cluster orders");
+                        "pgbaton cluster accept-loss orders --unreachable-stopped");
         world.submit(new Request.AcceptLoss(null, true));
         assertThat(world.runUntil(() -> world.isSteady(2) || world.isSteady(3), Duration.ofSeconds(10)))
                 .isTrue();

@@ -148,16 +148,18 @@ class FailoverHoldTest {
     }
 
     @Test
-    void reportsOnceAndRetriesWhenValidationRejectsAll() {
+    void reportsAndRetriesWhenValidationRejectsAll() {
         world.get(2).validationError = "not now";
         world.get(3).validationError = "not now";
         crash(1);
         world.get(1).silent = true;
         world.run(Duration.ofSeconds(20));
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isEqualTo(1);
+        // The first event expects the primary's agent to restart its server.
+        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isEqualTo(2);
         assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().data())
-                .containsEntry("reason", Reason.VALIDATION_REFUSED.name());
+                .containsEntry("reason", Reason.VALIDATION_REFUSED.name())
+                .containsEntry("automatic", "false");
 
         world.get(3).validationError = null;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(3)))

@@ -182,13 +182,16 @@ class FailoverTest {
     }
 
     @Test
-    void reportsMissingPromisesOnceAndPromotesFirstStandbyToReturn() {
+    void reportsMissingPromisesAndPromotesFirstStandbyToReturn() {
         world.get(2).silent = true;
         world.get(3).silent = true;
         crashPrimary();
         world.run(LATER);
-        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isEqualTo(1);
-        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).startsWith("No failover: ");
+        // The first event expects the primary's agent to restart its server.
+        assertThat(world.count(EventKind.FAILOVER_REFUSED)).isEqualTo(2);
+        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details())
+                .startsWith("No failover: ")
+                .contains("waiting for an operator", "n2, n3", "systemctl start pgbaton-agent");
 
         world.get(3).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(5)))

@@ -118,7 +118,10 @@ class RecoveryWaitTest {
     private void assertWaitsFor(int node) {
         world.run(LONG);
         assertThat(world.phase()).isInstanceOf(Phase.Freezing.class);
-        assertThat(world.events.toString())
+        assertThat(world.events.stream()
+                        .map(event -> event.outcome().details())
+                        .toList()
+                        .toString())
                 .containsOnlyOnce("have read their WAL: n" + node)
                 .doesNotContain("accept-loss");
         world.get(node).finishRecovery();

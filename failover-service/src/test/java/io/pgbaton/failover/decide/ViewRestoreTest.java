@@ -71,7 +71,7 @@ class ViewRestoreTest {
         offer(2, stored, false);
         world.run(Duration.ofMinutes(1));
         assertThat(world.phase()).isInstanceOf(Phase.Unregistered.class);
-        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).contains("Start the agent of n3");
+        assertThat(world.last(EventKind.FAILOVER_REFUSED).outcome().details()).contains("no view from the agent of n3");
 
         world.get(3).silent = false;
         assertThat(world.runUntil(() -> world.isSteady(2), Duration.ofSeconds(2)))

@@ -164,9 +164,21 @@ public record CandidateRanking(
     private Explanation.Weighed evaluate(
             Candidate candidate, List<Candidate> ranked, Optional<Candidate> chosen, Reason reason) {
         boolean isChosen = chosen.filter(candidate::equals).isPresent();
-        String why =
-                isChosen ? reason.meaning() + ReplayBacklog.describe(candidate) : whyNot(candidate, ranked, chosen);
+        String why = isChosen
+                ? reason.meaning() + tie(candidate, ranked, reason) + ReplayBacklog.describe(candidate)
+                : whyNot(candidate, ranked, chosen);
         return new Explanation.Weighed(candidate.node(), candidate.name(), candidate.furthest(), isChosen, why);
+    }
+
+    /// Names the runner-up if its position is the same. Its own entry gives the criterion that decided.
+    private String tie(Candidate winner, List<Candidate> ranked, Reason reason) {
+        return ranked.stream()
+                .filter(other -> reason == Reason.FURTHEST_LSN && !other.equals(winner))
+                .filter(other -> other.furthest().equals(winner.furthest())
+                        && disqualification(other, ranked).isEmpty())
+                .findFirst()
+                .map(other -> " (tied with " + other.name() + ")")
+                .orElse("");
     }
 
     private static String summary(List<Explanation.Weighed> evaluated) {

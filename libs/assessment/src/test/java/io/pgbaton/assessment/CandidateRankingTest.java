@@ -108,7 +108,7 @@ class CandidateRankingTest {
         assertThat(chosen(ranking)).isEqualTo("n2");
         assertThat(ranking.evaluated().getFirst().why())
                 .isEqualTo(
-                        "the node has the most advanced WAL position: it has 16384 bytes to replay, and it is paused");
+                        "no other candidate has more WAL than the node: it has 16384 bytes to replay, and it is paused");
     }
 
     @Test

@@ -49,7 +49,20 @@ public enum EventFact {
     REASON("the reason code (see docs/reference/reasons.md), or why a signature was rejected"),
     TRACEPARENT("the trace of the failover or switchover that the event belongs to (W3C Trace Context)"),
     NODE_NAME("the name of the node that the event is about"),
-    ADVICE("the recommended action", FAILOVER_HALTED, FAILOVER_REFUSED, FINDING_OPENED),
+    ADVICE("the recommended action", FAILOVER_HALTED, FAILOVER_REFUSED, EventKind.PROMOTE_ERROR, FINDING_OPENED),
+    OBSTACLE(
+            "the reason code of the cluster's current obstacle",
+            FAILOVER_HALTED,
+            FAILOVER_REFUSED,
+            EventKind.PROMOTE_ERROR),
+    EVIDENCE("the facts behind the obstacle", FAILOVER_HALTED, FAILOVER_REFUSED, EventKind.PROMOTE_ERROR),
+    AUTOMATIC(
+            "true if pgbaton continues without an operator",
+            FAILOVER_HALTED,
+            FAILOVER_REFUSED,
+            EventKind.PROMOTE_ERROR),
+    COMMAND("the command that the advice refers to", FAILOVER_HALTED, FAILOVER_REFUSED, EventKind.PROMOTE_ERROR),
+    VIEW("the version of the view that the obstacle applies to", FAILOVER_HALTED, FAILOVER_REFUSED),
     ALIVE("the nodes that are still in contact with the primary", PRIMARY_AGENT_UNREACHABLE),
     CANDIDATES("each standby, and why it was or was not selected", PromotionKinds.and(FAILOVER_HALTED)),
     LSN_GAP_BYTES(

@@ -16,7 +16,7 @@ public enum Reason {
     PRIMARY_SILENT("no heartbeat was received from the primary's agent before the timeout"),
     PRIMARY_CAME_BACK("the primary recovered after the election had started"),
     PRIMARY_AGENT_UNREACHABLE("the primary's agent is unreachable, but a standby is still streaming from the primary"),
-    FURTHEST_LSN("the node has the most advanced WAL position"),
+    FURTHEST_LSN("no other candidate has more WAL than the node"),
     ONLY_CANDIDATE("the node is the only eligible candidate"),
     CHOSEN_BY_OPERATOR("an operator selected the node"),
     OLD_PRIMARY_AGAIN("no other node can be promoted, and the old primary was fenced and is available again"),
@@ -84,6 +84,12 @@ public enum Reason {
     CLUSTER_DETACHED("an administrator detached the cluster"),
     CLUSTER_ATTACHED("pgbaton manages the cluster again"),
     PRIMARY_BEHIND("the old primary lacks WAL that it had written, so its data was restored or reverted"),
+    ELECTION_WAITING("the election is waiting for more nodes to respond"),
+
+    STANDBY_UNFIT("every standby that can be promoted has a defect"),
+    NO_PRIMARY_REGISTERED("no primary is registered"),
+    KAFKA_UNAVAILABLE("the monitor has no current data from Kafka"),
+    FAILOVER_SERVICE_UNAVAILABLE("no failover service is making decisions for the cluster"),
     /// A code from a newer version. This version never writes it.
     @JsonEnumDefaultValue
     UNKNOWN("the reason code is not known to this version");

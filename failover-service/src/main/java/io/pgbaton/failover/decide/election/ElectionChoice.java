@@ -4,7 +4,6 @@ import io.pgbaton.assessment.Candidate;
 import io.pgbaton.assessment.CommitProof;
 import io.pgbaton.assessment.ElectionInitiator;
 import io.pgbaton.assessment.RankingResult;
-import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
@@ -12,8 +11,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.candidate.LeaseEndProof;
 import io.pgbaton.failover.decide.membership.Membership;
+import io.pgbaton.failover.decide.state.Blockage;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
-import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
@@ -182,7 +181,7 @@ public final class ElectionChoice {
 
     private void keepWaiting(RankingResult outcome) {
         if (situation.phaseLasted(situation.rules().timeouts().election())) {
-            new ElectionEvents(situation, freezing, answers, draft).refuseOnce(outcome);
+            new ElectionEvents(situation, freezing, answers, draft).refuse(outcome);
         }
         ElectionCommands.resendFreeze(situation, draft, freezing);
     }
@@ -200,13 +199,8 @@ public final class ElectionChoice {
         Reason reason = outcome.reason();
         String summary = outcome.summary();
         draft.phase(new Phase.Halted(reason, advice), new DecisionBuilder.Justification(reason, summary));
-        draft.emit(
-                EventDraft.of(EventKind.FAILOVER_HALTED, "Failover halted: " + reason.meaning() + " (" + summary + ")")
-                        .failed()
-                        .because(reason)
-                        .with("candidates", summary)
-                        .with("advice", advice));
-        draft.explainNow(explanationBuilder().noneChosen(Explanation.Kind.HALTED, outcome), "");
+        draft.block(new Blockage(
+                reason, summary, () -> Optional.of(explanationBuilder().noneChosen(Explanation.Kind.HALTED, outcome))));
         SwitchoverEvents.fail(draft, freezing.switchover(), reason);
     }
 

@@ -9,6 +9,8 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
+import io.pgbaton.failover.decide.candidate.LeaseEndProof;
+import io.pgbaton.failover.decide.state.Blockage;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.LeaseExtension;
@@ -20,9 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Emits the events of an open election, each at most once.
+/// Emits the events of an open election, each at most once, and records why the election is waiting.
 public final class ElectionEvents {
     private static final Duration PROMISE_SPREAD = Duration.ofMillis(200);
+    private static final Duration LONG_WAIT = Duration.ofSeconds(10);
 
     private final Situation situation;
     private final Phase.Freezing freezing;
@@ -75,12 +78,7 @@ public final class ElectionEvents {
                 ? "there is no standby"
                 : "no standby was electable when " + situation.primaryName()
                         + " was lost; down, detached or priority 0: "
-                        + names(notElectable) + "; run `" + acceptLoss()
-                        + (new LeaseExtension(situation).mayRunStandalone()
-                                        && !situation.lease().hasCertainlyEnded()
-                                ? " --unreachable-stopped"
-                                : "")
-                        + "` to continue with the standbys that respond";
+                        + names(notElectable);
     }
 
     private String names(List<NodeId> nodes) {
@@ -91,16 +89,14 @@ public final class ElectionEvents {
     /// persists.
     public void emitUnreachableOnce() {
         Milestone emitted = Milestone.of(Milestone.Kind.UNREACHABLE_REPORTED);
-        if (situation.isMarked(emitted)
-                || !situation.phaseLasted(situation.rules().lease().dividedBy(2))) {
+        if (!situation.phaseLasted(situation.rules().lease().dividedBy(2))) {
             return;
         }
         if (answers.alive().stream().allMatch(node -> situation.of(node).isExcused())) {
-            refuseOnce(
-                    Reason.PRIMARY_MAY_BE_RUNNING,
-                    names(answers.alive()) + " was shut down during a Kafka outage; make sure that "
-                            + situation.primaryName() + " is stopped, then run `" + acceptLoss()
-                            + " --unreachable-stopped`");
+            refuse(Reason.PRIMARY_MAY_BE_RUNNING, names(answers.alive()) + " was shut down during a Kafka outage");
+            return;
+        }
+        if (situation.isMarked(emitted)) {
             return;
         }
         String receiving = names(answers.alive());
@@ -115,60 +111,63 @@ public final class ElectionEvents {
     }
 
     /// The promises of healthy voters arrive within moments of each other, so only a longer wait is reported.
-    public void reportLeaseExtensionOnce(Reason reason) {
+    public void reportLeaseExtension(Reason reason) {
         Milestone first = Milestone.of(Milestone.Kind.FIRST_PROMISE);
         if (!situation.isMarked(first)
                 || !situation.isDue(first, situation.rules().lease().dividedBy(2))) {
             return;
         }
-        refuseOnce(
-                reason,
-                reason == Reason.GRACE_PERIOD
-                        ? "the election continues automatically within "
-                                + new LeaseExtension(situation).grace().toSeconds() + " s"
-                        : "make sure that " + situation.primaryName() + " is stopped, then run `" + acceptLoss()
-                                + " --unreachable-stopped`");
+        if (reason != Reason.GRACE_PERIOD) {
+            refuse(reason, situation.primaryName() + " is unreachable");
+            return;
+        }
+        // The end of the grace period helps only if a node can then be chosen.
+        RankingResult afterward = new ElectionRanking(
+                        situation, freezing, answers, new LeaseEndProof(situation, true, Optional.empty()))
+                .best();
+        if (afterward.chosen().isPresent() || freezing.switchover() != null) {
+            refuse(
+                    reason,
+                    "it ends within " + new LeaseExtension(situation).grace().toSeconds() + " s");
+        } else {
+            refuse(afterward);
+        }
     }
 
-    public void reportRecoveryOnce(List<NodeId> recovering) {
+    public void reportRecovery(List<NodeId> recovering) {
         boolean lasting = recovering.stream()
                 .map(node -> Milestone.of(Milestone.Kind.RECOVERING, node))
                 .anyMatch(since -> situation.isMarked(since)
                         && situation.isDue(since, situation.rules().lease()));
         if (lasting) {
-            String why = "the election continues automatically when these nodes have read their WAL: "
-                    + names(recovering) + "; `pgbaton cluster show` shows the progress";
-            emitOnce(
-                    Milestone.Kind.RECOVERY_REPORTED,
-                    new RankingResult(Optional.empty(), Reason.IN_CRASH_RECOVERY, why, List.of()));
+            refuse(
+                    Reason.IN_CRASH_RECOVERY,
+                    "the election ends when these nodes have read their WAL: " + names(recovering));
         }
     }
 
-    private String acceptLoss() {
-        return "pgbaton cluster accept-loss --cluster " + situation.view().cluster();
+    public void refuse(Reason reason, String why) {
+        refuse(new RankingResult(Optional.empty(), reason, why, List.of()));
     }
 
-    public void refuseOnce(Reason reason, String why) {
-        refuseOnce(new RankingResult(Optional.empty(), reason, why, List.of()));
+    public void refuse(RankingResult ranking) {
+        draft.block(new Blockage(
+                ranking.reason(),
+                ranking.summary(),
+                () -> Optional.of(new ExplanationBuilder(situation, freezing, answers)
+                        .noneChosen(Explanation.Kind.REFUSED, ranking))));
     }
 
-    public void refuseOnce(RankingResult ranking) {
-        emitOnce(Milestone.Kind.REFUSAL_REPORTED, ranking);
-    }
-
-    private void emitOnce(Milestone.Kind kind, RankingResult ranking) {
-        Reason reason = ranking.reason();
-        Milestone emitted = Milestone.of(kind);
-        if (situation.isMarked(emitted)) {
-            return;
+    /// Covers the waits that end with a timeout, if they last. A primary that still streams has its own event.
+    public void reportLongWait() {
+        if (situation.phaseLasted(LONG_WAIT) && answers.alive().isEmpty()) {
+            List<NodeId> awaited = situation.view().servers().stream()
+                    .map(ClusterView.Member::node)
+                    .filter(node -> answers.of(node).isEmpty())
+                    .toList();
+            refuse(
+                    Reason.ELECTION_WAITING,
+                    awaited.isEmpty() ? "the lease has not ended" : "no response from " + names(awaited));
         }
-        draft.mark(emitted);
-        draft.emit(EventDraft.of(
-                        EventKind.FAILOVER_REFUSED, "No failover: " + reason.meaning() + " (" + ranking.summary() + ")")
-                .failed()
-                .withOccurrence(reason.name())
-                .because(reason));
-        ExplanationBuilder explanationBuilder = new ExplanationBuilder(situation, freezing, answers);
-        draft.explainNow(explanationBuilder.noneChosen(Explanation.Kind.REFUSED, ranking), reason.name());
     }
 }

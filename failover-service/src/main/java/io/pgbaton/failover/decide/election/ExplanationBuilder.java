@@ -6,6 +6,7 @@ import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Explanation;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.NodeProfile;
@@ -107,7 +108,8 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
     }
 
     private Explanation.Weighed unranked(ClusterView.Member member) {
-        return new Explanation.Weighed(member.node(), situation.name(member.node()), null, false, whyUnranked(member));
+        Lsn end = answers.of(member.node()).map(Candidate::furthest).orElse(null);
+        return new Explanation.Weighed(member.node(), situation.name(member.node()), end, false, whyUnranked(member));
     }
 
     private String whyUnranked(ClusterView.Member member) {
@@ -130,9 +132,18 @@ public record ExplanationBuilder(Situation situation, Phase.Freezing freezing, F
         if (answers.missing().contains(node)) {
             return "did not respond";
         }
-        return hasDiverged(node)
-                ? "is on a timeline that no election opened"
-                : "was not asked, or its response was not trusted";
+        if (answers.of(node).isPresent()) {
+            return "has promised, but the election ended or is waiting before the candidates are compared";
+        }
+        if (hasDiverged(node)) {
+            return "is on a timeline that no election opened";
+        }
+        if (FreezeAnswers.trustedServers(situation).noneMatch(member::equals)) {
+            return "is ignored, because it has two agents or the data of another cluster";
+        }
+        return situation.of(node).answerTo(freezing.next()).isEmpty()
+                ? "did not respond"
+                : "has responded, but its final WAL position is unknown";
     }
 
     private boolean hasDiverged(NodeId node) {

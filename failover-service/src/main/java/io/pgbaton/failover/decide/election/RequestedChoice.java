@@ -133,8 +133,8 @@ final class RequestedChoice {
         if (isPaused() || !resume()) {
             refuse(
                     Reason.REQUESTED_NODE_FAILED,
-                    "repair that node and repeat the command, select another node, or start "
-                            + situation.name(lastWriter) + (isPaused() ? " and end the pause" : ""));
+                    situation.name(lastWriter) + " cannot resume" + (isPaused() ? " during the pause" : "")
+                            + ", and no other node is promoted automatically");
         }
     }
 
@@ -193,7 +193,7 @@ final class RequestedChoice {
     }
 
     private void refuse(Reason reason, String why) {
-        new ElectionEvents(situation, freezing, answers, draft).refuseOnce(reason, why);
+        new ElectionEvents(situation, freezing, answers, draft).refuse(reason, why);
         ElectionCommands.resendFreeze(situation, draft, freezing);
     }
 

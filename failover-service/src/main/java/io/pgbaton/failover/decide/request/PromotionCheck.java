@@ -49,6 +49,10 @@ record PromotionCheck(Situation situation, @Nullable NodeId to) {
                 .orElseGet(() -> plan("promote " + target() + "; WAL that it has not received is lost"));
     }
 
+    boolean hasCandidate() {
+        return servers().anyMatch(node -> checkNode(node).isEmpty());
+    }
+
     private String target() {
         return to == null ? "the standby with the most WAL among those that respond" : situation.name(to);
     }

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Checks the preconditions of a request and describes what it would do.
 ///
@@ -16,6 +17,14 @@ public record RequestCheck(Situation situation, boolean rolling) {
 
     public RequestCheck(Situation situation) {
         this(situation, false);
+    }
+
+    /// Returns the mildest `accept-loss` request that would be accepted, if any server could then be promoted.
+    public Optional<Request.AcceptLoss> acceptLossThatPromotes() {
+        PromotionCheck check = new PromotionCheck(situation, null);
+        return Stream.of(new Request.AcceptLoss(null), new Request.AcceptLoss(null, true))
+                .filter(wish -> check.hasCandidate() && check(wish) instanceof Feasibility.Possible)
+                .findFirst();
     }
 
     public Feasibility check(Request.Wish wish) {

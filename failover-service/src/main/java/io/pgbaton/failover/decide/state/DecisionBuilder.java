@@ -37,6 +37,7 @@ public final class DecisionBuilder {
     private Decision.@Nullable ViewChanged change;
     private @Nullable NodeId barrier;
     private @Nullable Explanation explained;
+    private @Nullable Blockage blockage;
 
     public DecisionBuilder(Situation situation) {
         this.situation = situation;
@@ -127,6 +128,20 @@ public final class DecisionBuilder {
     @Nullable
     public Explanation explained() {
         return explained;
+    }
+
+    /// Records why the cluster stays without a primary. The first cause of a decision applies.
+    public void block(Blockage cause) {
+        blockage = blockage == null ? cause : blockage;
+    }
+
+    public Optional<Blockage> blockage() {
+        return Optional.ofNullable(blockage);
+    }
+
+    /// Returns the view as it is after this decision.
+    public ClusterView view() {
+        return change == null ? situation.view() : change.view();
     }
 
     public void settle(RequestId request) {

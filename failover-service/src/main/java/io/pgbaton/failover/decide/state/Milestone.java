@@ -5,7 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Identifies a point in time that the service remembers for a cluster or, if `node` is set, for one of its nodes.
-public record Milestone(Kind kind, @Nullable NodeId node) {
+/// `value` distinguishes milestones of one kind, and is empty for most.
+public record Milestone(Kind kind, @Nullable NodeId node, String value) {
 
     private static final Set<Kind> COMMANDS =
             Set.of(Kind.FREEZE_SENT, Kind.FENCE_SENT, Kind.PROMOTE_SENT, Kind.FOLLOW_SENT, Kind.REJOIN_SENT);
@@ -40,14 +41,19 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
         ALONE_CHOSEN(true),
         /// The promotion of a node failed, and no primary has been promoted since.
         PROMOTION_FAILED(true),
+        /// A node has failed twice, so every candidate has had its turn.
+        CANDIDATES_EXHAUSTED(true),
         FIRST_PROMISE(false),
         /// A node that has not responded to the election is reading or replaying its WAL.
         RECOVERING(false),
         /// That node stopped reporting progress.
         RECOVERY_ENDED(false),
-        RECOVERY_REPORTED(false),
+
         UNREACHABLE_REPORTED(false),
         REFUSAL_REPORTED(false),
+        /// The obstacle in the milestone's value was first seen, or was reported.
+        OBSTACLE_SEEN(false),
+        OBSTACLE_REPORTED(false),
         TIMEOUT_REPORTED(false),
         /// The current view was rewritten.
         VIEW_REWRITTEN(false),
@@ -76,11 +82,11 @@ public record Milestone(Kind kind, @Nullable NodeId node) {
     }
 
     public static Milestone of(Kind kind) {
-        return new Milestone(kind, null);
+        return new Milestone(kind, null, "");
     }
 
     public static Milestone of(Kind kind, NodeId node) {
-        return new Milestone(kind, node);
+        return new Milestone(kind, node, "");
     }
 
     /// Whether the milestone starts the interval after which a command is repeated.
