@@ -95,7 +95,8 @@ public final class ServerProblemDetector {
         startingSince =
                 observation.state() != ServerState.STARTING ? -1 : startingSince < 0 ? nowMillis : startingSince;
         return switch (observation.state()) {
-            case NO_DATA, STOPPED, STOPPING, REBUILDING -> Optional.empty();
+            case NO_DATA, STOPPING, REBUILDING -> Optional.empty();
+            case STOPPED -> storage(false, nowMillis);
             case CRASHED ->
                 storage(true, nowMillis).or(() -> problem(Reason.SERVER_CRASHED, "The postmaster is not running."));
             case HUNG -> Optional.of(hung(nowMillis));
@@ -228,7 +229,7 @@ public final class ServerProblemDetector {
         }
         String blocked = observation.status().receiver().replayBlockedBy();
         if (observation.status().receiver().settingsTooLow()) {
-            // `node check` recognizes this problem by the prefix of the text.
+            // Older versions of `node check` recognize this problem by the prefix of the text.
             return problem(
                     Reason.REPLICATION_STALLED,
                     "it replays nothing more: " + blocked

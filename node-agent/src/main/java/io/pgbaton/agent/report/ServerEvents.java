@@ -30,6 +30,8 @@ public final class ServerEvents {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerEvents.class);
 
+    private static final Set<Reason> STORAGE = Set.of(Reason.READ_ONLY_FILE_SYSTEM, Reason.WAL_DISK_FULL);
+
     private final Events events;
     private final ServerProblemDetector detector;
     private final Sources sources;
@@ -39,6 +41,8 @@ public final class ServerEvents {
     private ReportedState reported;
     private long quietSince = -1;
     private boolean killedByGuard;
+    /// After a power loss the lease has expired too, but this agent has never seen the server.
+    private boolean sawServer;
     /// Whether the server was reported as up, but has neither streamed nor failed since.
     private boolean joining;
     private boolean rebuilt;
@@ -89,7 +93,12 @@ public final class ServerEvents {
             children.compare(observation, sources.members().get())
                     .forEach(child -> events.emit(child.kind(), child.content()));
         }
-        updateCondition(problem, unused);
+        // A server that is down has its own event, but the status must show a cause in its storage too.
+        updateCondition(
+                found.filter(cause -> degrades || STORAGE.contains(cause.reason()))
+                        .orElse(null),
+                unused,
+                observation);
     }
 
     private void publishState(Observation observation, Optional<ServerProblem> found) {
@@ -110,6 +119,7 @@ public final class ServerEvents {
             publishDown(state, found);
         }
         killedByGuard = false;
+        sawServer |= state == ServerState.RUNNING;
     }
 
     /// Keeps the previous state while the server is starting or stopping. A restart between two observations
@@ -127,12 +137,19 @@ public final class ServerEvents {
         }
     }
 
-    private void updateCondition(@Nullable ServerProblem problem, Map<String, Long> unused) {
+    private void updateCondition(@Nullable ServerProblem problem, Map<String, Long> unused, Observation observation) {
+        boolean tooLow = problem != null
+                && problem.reason() == Reason.REPLICATION_STALLED
+                && observation.status() != null
+                && observation.status().receiver().settingsTooLow();
         NodeDescribed.Condition before = condition;
         condition = problem == null && unused.isEmpty()
                 ? null
                 : new NodeDescribed.Condition(
-                        problem == null ? null : problem.reason(), problem == null ? null : problem.details(), unused);
+                        problem == null ? null : problem.reason(),
+                        problem == null ? null : problem.details(),
+                        unused,
+                        tooLow ? true : null);
         Reason reasonBefore = before == null ? null : before.trouble();
         Set<String> slotsBefore =
                 before == null ? Set.of() : before.unusedSlots().keySet();
@@ -190,7 +207,7 @@ public final class ServerEvents {
     }
 
     private void publishDown(ServerState state, Optional<ServerProblem> detected) {
-        boolean fenced = state == ServerState.CRASHED && (killedByGuard || leaseExpired.getAsBoolean());
+        boolean fenced = state == ServerState.CRASHED && (killedByGuard || (sawServer && leaseExpired.getAsBoolean()));
         Optional<ServerProblem> found = fenced
                 ? Optional.of(new ServerProblem(Reason.LEASE_EXPIRED, "This node had no valid lease."))
                 : detected;

@@ -3,6 +3,7 @@ package io.pgbaton.agent.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.agent.health.Observation;
+import io.pgbaton.agent.health.ServerProblem;
 import io.pgbaton.agent.health.ServerProblemDetector;
 import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.WriteProbe;
@@ -12,6 +13,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Files;
@@ -37,6 +39,8 @@ class ServerEventsTest {
     private int described;
     private long now;
     private boolean active = true;
+    private boolean leaseExpired;
+    private Optional<ServerProblem> storage = Optional.empty();
 
     private final Events events = new Events() {
         @Override
@@ -60,7 +64,7 @@ class ServerEventsTest {
                         () -> false,
                         () -> refused,
                         Optional::empty,
-                        Optional::empty,
+                        () -> storage,
                         _ -> Optional.empty()),
                 () -> false);
         return new ServerEvents(
@@ -73,7 +77,7 @@ class ServerEventsTest {
                         () -> members,
                         () -> unused,
                         () -> described++),
-                () -> false);
+                () -> leaseExpired);
     }
 
     private List<String> observe(ServerEvents serverEvents, Observation seen) {
@@ -172,6 +176,30 @@ class ServerEventsTest {
                 .hasSize(3)
                 .anyMatch(emitted -> emitted.startsWith("node_fenced "))
                 .anyMatch(emitted -> emitted.startsWith("server_down "));
+    }
+
+    @Test
+    void powerLossIsNotReportedAsAFence() {
+        ServerEvents running = agent();
+        observe(running, primary());
+        leaseExpired = true;
+        assertThat(observe(running, crashed())).singleElement().asString().contains("was stopped by pgbaton");
+
+        observe(running, primary());
+        assertThat(observe(agent(), crashed())).singleElement().asString().contains("PostgreSQL crashed");
+    }
+
+    @Test
+    void describesTheStorageOfACrashedServer() {
+        ServerEvents serverEvents = agent();
+        observe(serverEvents, crashed());
+        assertThat(serverEvents.condition()).isNull();
+
+        storage = Optional.of(new ServerProblem(Reason.READ_ONLY_FILE_SYSTEM, "read-only"));
+        observe(serverEvents, crashed());
+        assertThat(serverEvents.condition())
+                .extracting(NodeDescribed.Condition::trouble)
+                .isEqualTo(Reason.READ_ONLY_FILE_SYSTEM);
     }
 
     @Test

@@ -55,6 +55,11 @@ public record Defect(String check, Impact impact, @Nullable NodeId peer, String 
         return check.equals("hba") || check.equals("ident");
     }
 
+    /// Whether a volume of the server has almost no free space.
+    public boolean isFullVolume() {
+        return check.equals("data_volume") && !isWarning();
+    }
+
     public String describe(String nodeName) {
         return nodeName + " " + cause + "; " + fix;
     }

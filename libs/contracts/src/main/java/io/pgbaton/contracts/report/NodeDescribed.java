@@ -106,10 +106,19 @@ public record NodeDescribed(
 
     /// Problems that the agent has detected. `trouble` and `details` describe a problem and its fix, or are null.
     /// `unusedSlots` gives the bytes of WAL retained by each unused replication slot on a standby.
+    /// `settingsTooLow` is true if replay has stopped because a setting is lower than on the primary.
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Condition(
-            @Nullable Reason trouble, @Nullable String details, Map<String, Long> unusedSlots) {
+            @Nullable Reason trouble,
+            @Nullable String details,
+            Map<String, Long> unusedSlots,
+            @Nullable Boolean settingsTooLow) {
 
+        public Condition(@Nullable Reason trouble, @Nullable String details, Map<String, Long> unusedSlots) {
+            this(trouble, details, unusedSlots, null);
+        }
+
+        @JsonCreator
         public Condition {
             unusedSlots = unusedSlots == null ? Map.of() : Map.copyOf(unusedSlots);
         }

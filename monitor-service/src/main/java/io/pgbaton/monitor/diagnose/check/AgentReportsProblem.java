@@ -6,7 +6,10 @@ import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.SizeText;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -18,9 +21,11 @@ public final class AgentReportsProblem implements ClusterCheck {
     private static final FindingKind KIND = FindingKind.of(
                     "server_degraded",
                     Severity.WARNING,
-                    "the server is running, but its agent reports a problem with the server or its host",
+                    "an agent reports a problem with its server or its host",
                     "The finding's details describe the problem and how to fix it. For replication issues, see `docs/troubleshooting/replication-problems.md`.")
             .withHealth(Health.DEGRADED);
+
+    private static final long SEGMENT_BYTES = 16L << 20;
 
     private static final Set<Reason> COVERED_BY_OTHER_CHECKS = EnumSet.of(
             Reason.STANDBY_DETACHED,
@@ -41,7 +46,30 @@ public final class AgentReportsProblem implements ClusterCheck {
                         .describe(primary, Defect::rejectsClients)
                         .limit(1)
                         .map(why -> KIND.found(primary, why + ".").about("CLIENTS_REJECTED")));
-        return Stream.concat(troubles(now), rejectedClients);
+        return Stream.of(troubles(now), rejectedClients, now.servers().stream().flatMap(node -> fullVolume(now, node)))
+                .flatMap(found -> found);
+    }
+
+    /// A volume that is almost full stops the server within moments, so it is a current problem and not a risk.
+    private static Stream<ClusterFinding> fullVolume(ClusterSnapshot now, NodeId node) {
+        return now.fitness()
+                .describe(node, Defect::isFullVolume)
+                .limit(1)
+                .filter(_ -> now.node(node)
+                        .condition()
+                        .filter(found -> found.trouble() == Reason.WAL_DISK_FULL)
+                        .isEmpty())
+                .map(why -> KIND.found(node, why + "." + largestSlot(now, node)).about("VOLUME_FULL"));
+    }
+
+    private static String largestSlot(ClusterSnapshot now, NodeId node) {
+        return now.vitals(node).stream()
+                .flatMap(vitals -> vitals.slots().stream())
+                .filter(slot -> slot.retained() > 2 * SEGMENT_BYTES)
+                .max(Comparator.comparingLong(ServerVitals.Slot::retained))
+                .map(slot -> " The %s replication slot %s retains %s of WAL."
+                        .formatted(slot.active() ? "active" : "inactive", slot.name(), SizeText.of(slot.retained())))
+                .orElse("");
     }
 
     private static Stream<ClusterFinding> troubles(ClusterSnapshot now) {
@@ -57,7 +85,10 @@ public final class AgentReportsProblem implements ClusterCheck {
             return Stream.empty();
         }
         String details = Objects.requireNonNullElse(condition.details(), trouble.meaning());
-        return Stream.of(KIND.found(node, "%s: %s.".formatted(now.name(node), details.replaceFirst("\\.$", "")))
+        return Stream.of(KIND.found(
+                        node,
+                        "%s: %s.".formatted(now.name(node), details.replaceFirst("\\.$", ""))
+                                + (trouble == Reason.WAL_DISK_FULL ? largestSlot(now, node) : ""))
                 .about(trouble.name()));
     }
 }
