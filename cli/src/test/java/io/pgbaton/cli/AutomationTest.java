@@ -125,7 +125,8 @@ class AutomationTest {
                         List.of(),
                         policy));
 
-        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
+        Run run = Run.line(
+                "service status --cluster orders --failover-url", failover.url(), "--monitor-url", failover.url());
 
         assertThat(run.out())
                 .contains("paused by alice until 2026-11-23 14:00:00+01:00")
@@ -133,7 +134,12 @@ class AutomationTest {
                 .contains("2026-11-23 12:00:00+01:00, acknowledged")
                 .contains("1 of node 2");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
-        assertThat(Run.line("service status --cluster orders --failover-url", failover.url(), "--json")
+        assertThat(Run.line(
+                                "service status --cluster orders --failover-url",
+                                failover.url(),
+                                "--monitor-url",
+                                failover.url(),
+                                "--json")
                         .out())
                 .contains("\"acknowledged\" : true");
     }
@@ -143,7 +149,8 @@ class AutomationTest {
         failover.returning("/api/v1/clusters/orders/view", ClusterView.empty(ClusterFixtures.ORDERS))
                 .returning("/api/v1/ownership", Map.of("warnings", List.of("Unsafe Kafka topic pgbaton.views")));
 
-        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
+        Run run = Run.line(
+                "service status --cluster orders --failover-url", failover.url(), "--monitor-url", failover.url());
 
         assertThat(run.err()).isEqualTo("warning: Unsafe Kafka topic pgbaton.views\n");
         assertThat(run.code()).isEqualTo(ExitCode.SUCCESS);
@@ -153,7 +160,8 @@ class AutomationTest {
     void statusOfAnUnknownClusterStillReportsKafkaProblems() {
         failover.returning("/api/v1/ownership", Map.of("problems", List.of("1 cluster has no view")));
 
-        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
+        Run run = Run.line(
+                "service status --cluster orders --failover-url", failover.url(), "--monitor-url", failover.url());
 
         assertThat(run.err()).startsWith("1 cluster has no view\n");
         assertThat(run.code()).isNotEqualTo(ExitCode.SUCCESS);
@@ -166,7 +174,8 @@ class AutomationTest {
                         "/api/v1/ownership",
                         Map.of("deciding", List.of(), "problems", List.of("topic pgbaton.heartbeats is missing")));
 
-        Run run = Run.line("service status --cluster orders --failover-url", failover.url());
+        Run run = Run.line(
+                "service status --cluster orders --failover-url", failover.url(), "--monitor-url", failover.url());
 
         assertThat(run.err()).isEqualTo("topic pgbaton.heartbeats is missing\n");
         assertThat(run.code()).isEqualTo(ExitCode.ISSUES_FOUND);

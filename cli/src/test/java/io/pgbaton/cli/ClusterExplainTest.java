@@ -24,7 +24,8 @@ class ClusterExplainTest {
     private final StubService failover = new StubService();
 
     private Run run(String... command) {
-        return Run.line("--cluster orders --failover-url " + failover.url(), command);
+        return Run.line(
+                "--cluster orders --failover-url " + failover.url() + " --monitor-url " + failover.url(), command);
     }
 
     private static Explanation explanation(String summary, int secondsLater) {

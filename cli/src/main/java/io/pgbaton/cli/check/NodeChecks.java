@@ -1,6 +1,7 @@
 package io.pgbaton.cli.check;
 
 import io.pgbaton.cli.client.AgentClient;
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
@@ -24,7 +25,7 @@ public record NodeChecks(
 
     public CheckResult run(Check check) {
         boolean fromAgent = check == Check.ARCHIVE_READY || check == Check.SLOTS;
-        if (!fromAgent && node.status().equals(NodeStatus.UNKNOWN)) {
+        if (!fromAgent && StatusCodes.state(node) == NodeStatus.State.UNKNOWN) {
             return CheckResult.unknown("the monitor has no current data from Kafka");
         }
         return switch (check) {
@@ -59,7 +60,7 @@ public record NodeChecks(
         if (node.role() != Role.STANDBY) {
             return CheckResult.ok("N/A - node is " + roleName(node.role())).with("lag", 0, limits(thresholds.lag()));
         }
-        Optional<String> replayStopped = issue(node.profile().name() + ": it replays nothing more");
+        Optional<String> replayStopped = StatusCodes.stoppedReplay(cluster, node);
         if (replayStopped.isPresent()) {
             return CheckResult.critical(replayStopped.get());
         }
@@ -93,12 +94,12 @@ public record NodeChecks(
     }
 
     private static boolean isDelayed(NodeStatus standby) {
-        return standby.status().endsWith("running, delayed");
+        return StatusCodes.state(standby) == NodeStatus.State.DELAYED;
     }
 
     /// A standby without an upstream is reported as missing from the primary.
     private CheckResult downstream() {
-        Optional<String> blockedCommits = blockedCommits();
+        Optional<String> blockedCommits = StatusCodes.blockedCommits(cluster, node);
         if (blockedCommits.isPresent()) {
             return CheckResult.critical(blockedCommits.get());
         }
@@ -119,19 +120,6 @@ public record NodeChecks(
                 : CheckResult.critical(missing.size() + " of " + (attached.size() + missing.size())
                         + " downstream nodes not attached; missing: " + names(missing));
         return result.with("attached", attached.size()).with("missing", missing.size());
-    }
-
-    /// Returns the monitor's issue about commits that are blocked waiting for a synchronous standby.
-    private Optional<String> blockedCommits() {
-        return node.node().equals(cluster.primary())
-                ? issue("Nothing is committed on " + node.profile().name() + ":")
-                : Optional.empty();
-    }
-
-    private Optional<String> issue(String prefix) {
-        return cluster.standing().issues().stream()
-                .filter(issue -> issue.startsWith(prefix))
-                .findFirst();
     }
 
     private CheckResult slots() {
@@ -198,7 +186,7 @@ public record NodeChecks(
 
     private CheckResult heartbeat() {
         long age = node.reported().ageMillis();
-        boolean silent = age < 0 || node.status().contains("unreachable");
+        boolean silent = age < 0 || StatusCodes.state(node) == NodeStatus.State.UNREACHABLE;
         String details =
                 age < 0 ? "no heartbeat received from the agent" : "last heartbeat " + Amounts.millis(age) + " ago";
         return silent ? CheckResult.critical(details) : CheckResult.ok(details);

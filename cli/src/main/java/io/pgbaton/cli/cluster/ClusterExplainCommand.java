@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +57,7 @@ public final class ClusterExplainCommand implements Verb {
                 .sorted(Comparator.comparing(Explanation::at).reversed())
                 .limit(limit)
                 .toList();
+
         if (json) {
             session.printJson(found);
         } else if (found.isEmpty()) {
@@ -63,6 +65,9 @@ public final class ClusterExplainCommand implements Verb {
                     "Nothing to explain: " + clusterId + " has had no recent failover, switchover, refusal or halt");
         } else {
             found.forEach(one -> print(session, one));
+        }
+        if (!json) {
+            CurrentStatuses.read(session, Optional.of(clusterId)).printObstacles(session);
         }
         return ExitCode.SUCCESS;
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.cluster;
 
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Table;
@@ -101,8 +102,7 @@ final class ClusterRows {
 
     static boolean isAvailable(NodeStatus node) {
         return node.reported().state() == ServerState.RUNNING
-                && !node.status().startsWith("?")
-                && !node.status().startsWith("-");
+                && !StatusCodes.state(node).isUnavailable();
     }
 
     private static int recovery(NodeStatus node) {
@@ -115,11 +115,10 @@ final class ClusterRows {
     }
 
     static Color color(NodeStatus node) {
-        return switch (node.status().isEmpty() ? ' ' : node.status().charAt(0)) {
-            case '*' -> Color.GOOD;
-            case '!', '?' -> Color.WARNING;
-            case '-' -> Color.BAD;
-            default -> Color.NONE;
-        };
+        NodeStatus.State state = StatusCodes.state(node);
+        if (state.runsAsRegistered()) {
+            return node.role() == Role.STANDBY ? Color.NONE : Color.GOOD;
+        }
+        return state == NodeStatus.State.FAILED ? Color.BAD : Color.WARNING;
     }
 }

@@ -122,6 +122,7 @@ public final class ClusterShowCommand implements Verb {
                     .filter(node -> !node.notes().isEmpty())
                     .forEach(node -> session.print(
                             "NOTE: " + status.cluster() + "/" + node.profile().name() + ": " + node.notes())));
+            clusters.forEach(status -> ClusterIssues.obstacle(status).ifPresent(session::print));
         }
     }
 

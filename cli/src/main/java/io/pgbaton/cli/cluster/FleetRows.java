@@ -1,6 +1,7 @@
 package io.pgbaton.cli.cluster;
 
 import io.pgbaton.cli.client.PartialList;
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Color;
 import io.pgbaton.cli.output.Csv;
@@ -124,12 +125,12 @@ final class FleetRows {
         return cluster.nodes().stream()
                 .filter(FleetRows::isStandby)
                 .filter(node -> node.reported().state() == ServerState.RUNNING
-                        && node.status().startsWith(" "))
+                        && StatusCodes.state(node).runsAsRegistered())
                 .count();
     }
 
     private static boolean isUnknown(ClusterStatus cluster) {
-        return cluster.nodes().stream().anyMatch(node -> node.status().equals(NodeStatus.UNKNOWN));
+        return cluster.nodes().stream().anyMatch(node -> StatusCodes.state(node) == NodeStatus.State.UNKNOWN);
     }
 
     private static boolean isStandby(NodeStatus node) {

@@ -1,11 +1,14 @@
 package io.pgbaton.cli.cluster;
 
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.Times;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
+import io.pgbaton.contracts.fleet.Obstacle;
 import io.pgbaton.contracts.report.ServerState;
 import java.util.List;
 import java.util.Locale;
@@ -34,15 +37,42 @@ final class ServiceRows {
 
     private ServiceRows() {}
 
-    static Map<String, String> cells(ClusterView view, Times times) {
+    /// Whether a fault prevents a failover. An operator's choice is not a fault, and neither is a healthy cluster's
+    /// lack of a standby.
+    static boolean hasFault(ClusterStatus status) {
+        Obstacle obstacle = status.obstacle();
+        return obstacle != null
+                && switch (obstacle.reason()) {
+                    case KAFKA_UNAVAILABLE, FAILOVER_SERVICE_UNAVAILABLE -> true;
+                    case PAUSED, CLUSTER_DETACHED, FAILOVER_MANUAL, FAILED_OVER_LATELY -> false;
+                    default -> status.health() != ClusterStatus.Health.OK;
+                };
+    }
+
+    private static String failover(Optional<ClusterStatus> status) {
+        return status.map(known -> switch (known.obstacle()) {
+                    case null -> "on";
+                    case Obstacle obstacle
+                    when obstacle.reason() == Reason.STANDBY_UNFIT || obstacle.reason() == Reason.FAILED_OVER_LATELY ->
+                        "limited";
+                    case Obstacle obstacle -> obstacle.automatic() ? "in progress" : "blocked";
+                })
+                .orElse("unknown");
+    }
+
+    static Map<String, String> cells(ClusterView view, Optional<ClusterStatus> status, Times times) {
         ClusterPolicy policy = view.policy();
         Optional<ClusterPolicy.Pause> pause = policy.paused();
         return Map.of(
                 "Cluster", view.cluster().toString(),
                 "Term", view.term().toString(),
                 "Phase", view.phase().getClass().getSimpleName().toLowerCase(Locale.ROOT),
-                "Automatic failover", pause.map(now -> paused(now, times)).orElse("on"),
-                "Reason", pause.map(ClusterPolicy.Pause::reason).orElse(""),
+                "Automatic failover", pause.map(now -> paused(now, times)).orElseGet(() -> failover(status)),
+                "Reason",
+                        pause.map(ClusterPolicy.Pause::reason)
+                                .or(() -> status.map(ClusterStatus::obstacle)
+                                        .map(obstacle -> obstacle.reason().name()))
+                                .orElse(""),
                 "Last failover", lastFailover(policy, times),
                 "Commits wait for",
                         policy.commitsWaitFor()
@@ -86,7 +116,7 @@ final class ServiceRows {
         long age = node.reported().ageMillis();
         boolean agentAlive = age >= 0 && age < AGENT_TIMEOUT_MILLIS;
         boolean running = agentAlive && node.reported().state() == ServerState.RUNNING;
-        boolean unknown = node.status().equals(NodeStatus.UNKNOWN);
+        boolean unknown = StatusCodes.state(node) == NodeStatus.State.UNKNOWN;
         return Csv.line(
                 node.node().toString(),
                 node.profile().name(),

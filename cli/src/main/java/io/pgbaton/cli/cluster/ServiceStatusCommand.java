@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Shows whether automatic failover is on or paused, who paused it and until when, the time of the last "
+            "Shows whether automatic failover is on, blocked or paused, who paused it and until when, the time of the last "
                     + "failover, and the synchronous standbys. Shows all clusters if none is specified.",
-            "Also reports missing or unsafe Kafka topics, and clusters that no failover service manages."
+            "Also reports each cluster's current obstacle, missing or unsafe Kafka topics, and clusters that no failover service manages."
         },
         footer = {
             "",
@@ -83,7 +83,7 @@ public final class ServiceStatusCommand implements Verb {
         }
     }
 
-    /// Returns whether every requested view was printed.
+    /// Returns whether every requested view was printed, and no fault prevents a failover.
     private boolean printViews(Session session, FailoverClient failover, Optional<ClusterId> clusterId) {
         PartialList<ClusterView> response = clusterId
                 .map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
@@ -94,14 +94,16 @@ public final class ServiceStatusCommand implements Verb {
         if (detail) {
             session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
+        CurrentStatuses current = CurrentStatuses.read(session, clusterId);
         if (format.csv) {
             complete &= csv(session, views, clusterId.isEmpty());
         } else if (format.json) {
             session.printJson(views);
         } else {
-            session.print(table(session, response));
+            session.print(table(session, response, current));
+            current.printObstacles(session);
         }
-        return complete;
+        return complete && current.statuses().values().stream().noneMatch(ServiceRows::hasFault);
     }
 
     /// Returns whether every cluster's status was readable.
@@ -120,7 +122,7 @@ public final class ServiceStatusCommand implements Verb {
         return complete;
     }
 
-    private Table table(Session session, PartialList<ClusterView> views) {
+    private Table table(Session session, PartialList<ClusterView> views, CurrentStatuses current) {
         List<String> names = ServiceRows.COLUMNS.stream().filter(this::isShown).toList();
         Table table = new Table(names.toArray(String[]::new));
         for (PartialList.Unreadable unreadable : views.unreadable()) {
@@ -131,9 +133,14 @@ public final class ServiceStatusCommand implements Verb {
                             .toList());
         }
         for (ClusterView view : views.all()) {
-            Map<String, String> cells = ServiceRows.cells(view, session.screen().times());
+            Optional<ClusterStatus> status = current.of(view.cluster());
+            Map<String, String> cells =
+                    ServiceRows.cells(view, status, session.screen().times());
             table.row(
-                    view.policy().paused().isPresent() ? Color.WARNING : Color.NONE,
+                    view.policy().paused().isPresent()
+                                    || status.map(ClusterStatus::obstacle).isPresent()
+                            ? Color.WARNING
+                            : Color.NONE,
                     names.stream().map(name -> cells.getOrDefault(name, "")).toList());
         }
         return table;

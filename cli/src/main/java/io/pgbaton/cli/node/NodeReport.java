@@ -1,6 +1,7 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.client.AgentClient;
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.output.Amounts;
 import io.pgbaton.cli.output.Csv;
 import io.pgbaton.contracts.fleet.ClusterStatus;
@@ -44,7 +45,7 @@ record NodeReport(ClusterStatus cluster, NodeStatus node) {
         List<String> issues = new ArrayList<>();
         String name = "node \"" + node.profile().name() + "\" (ID: " + node.node() + ")";
         String status = node.status().strip();
-        if (!status.equals("running") && !status.equals("* running")) {
+        if (StatusCodes.state(node) != NodeStatus.State.RUNNING) {
             issues.add(name + ": status is \"" + status + "\"");
         }
         NodeStatus.@Nullable Position position = node.reported().position();

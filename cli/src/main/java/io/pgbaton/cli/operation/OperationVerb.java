@@ -1,5 +1,6 @@
 package io.pgbaton.cli.operation;
 
+import io.pgbaton.cli.client.StatusCodes;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.request.RequestOptions;
@@ -69,9 +70,8 @@ abstract class OperationVerb implements Verb {
         }
         if (!options.isJson()) {
             plan.clusters().stream()
-                    .filter(each ->
-                            request.action().needsValidation() || each.message().contains("warning: "))
-                    .forEach(each -> session.result(each.cluster() + ": " + each.message()));
+                    .filter(each -> request.action().needsValidation() || StatusCodes.hasWarning(each))
+                    .forEach(each -> session.result(OperationWatch.format(plan, each)));
         }
         session.progress("operation " + id + " continues if you interrupt this command; see `pgbaton operation show "
                 + id + "`");

@@ -54,7 +54,8 @@ public record ClusterReadiness(
     ///
     /// @param points the size of the deduction, 1 to 100
     /// @param finding a name from docs/reference/findings.md, or `paused`, `acknowledgement_needed`,
-    ///   `successor_too_far_behind`, `successor_unfit`, `failover_manual` or `synchronous_successor_missing`
+    ///   `successor_too_far_behind`, `successor_unfit`, `failover_manual`, `synchronous_successor_missing` or
+    ///   `failover_service_down`
     public record Reason(int points, String finding, String sentence) {
 
         private static Reason of(ClusterFinding found) {
@@ -164,6 +165,9 @@ public record ClusterReadiness(
     /// Returns the conditions other than findings that block an automatic failover.
     private static List<Reason> blockers(ClusterSnapshot now, Successor successor, FailoverParameters settings) {
         List<Reason> blockers = new ArrayList<>();
+        if (now.isWithoutFailoverService()) {
+            blockers.add(new Reason(MAX_SCORE, "failover_service_down", "No failover service is connected to Kafka."));
+        }
         ClusterPolicy policy = now.view().policy();
         policy.paused()
                 .filter(pause -> !pause.isOver(now.asOf()))
@@ -192,7 +196,7 @@ public record ClusterReadiness(
         return blockers;
     }
 
-    private static boolean isRecent(ClusterPolicy.LastFailover last, ClusterSnapshot now, FailoverParameters settings) {
+    static boolean isRecent(ClusterPolicy.LastFailover last, ClusterSnapshot now, FailoverParameters settings) {
         return Duration.between(last.at(), now.asOf()).compareTo(settings.minimumInterval()) < 0;
     }
 

@@ -40,7 +40,11 @@ public final class StatusReport {
                 standing,
                 now.view().primary().orElse(null),
                 nodes,
-                ClusterReadiness.outlook(now, FailoverParameters.DEFAULTS));
+                ClusterReadiness.outlook(now, FailoverParameters.DEFAULTS),
+                diagnosis.findings().stream()
+                        .map(found -> new ClusterStatus.Issue(found.kind().name(), found.node(), found.sentence()))
+                        .toList(),
+                new CurrentObstacle(now, FailoverParameters.DEFAULTS).find().orElse(null));
     }
 
     private static NodeStatus nodeStatus(ClusterSnapshot now, NodeId node) {
@@ -51,15 +55,17 @@ public final class StatusReport {
                 state.reportedRole().orElse(null),
                 lease(now, node),
                 position(now, node));
+        StatusText status = StatusText.withState(now, node);
         return new NodeStatus(
                 node,
                 profile(now, node).withTags(now.view().policy().standingOrders().tagsOf(node)),
                 now.role(node),
-                StatusText.of(now, node),
+                status.text(),
                 reported,
                 now.vitals(node).map(ServerVitals::pendingRestart).orElse(List.of()),
                 exclusion(now.view(), node),
-                now.isReporting(node) && !now.isStale() ? state.progress().orElse(null) : null);
+                now.isReporting(node) && !now.isStale() ? state.progress().orElse(null) : null,
+                status.state());
     }
 
     private static NodeStatus.@Nullable Exclusion exclusion(ClusterView view, NodeId node) {

@@ -29,13 +29,19 @@ public final class ClusterSnapshot {
     private final FindingThresholds limits;
     private final boolean viewLost;
     private final Instant readUntil;
+    private final boolean withoutFailoverService;
     // Lazily computed immutable lists. A race only computes the same list twice.
     private @Nullable List<NodeId> nodes;
     private @Nullable List<NodeId> servers;
 
     ClusterSnapshot(
-            MonitoredCluster state, Instant asOf, FindingThresholds limits, boolean viewLost, Instant readUntil) {
-        this.readUntil = readUntil;
+            MonitoredCluster state,
+            Instant asOf,
+            FindingThresholds limits,
+            boolean viewLost,
+            ControlPlaneState control) {
+        this.readUntil = control.readUntil();
+        this.withoutFailoverService = control.withoutFailoverService();
         this.state = state;
         this.asOf = asOf;
         this.limits = limits;
@@ -61,6 +67,10 @@ public final class ClusterSnapshot {
                 || (readUntil.isBefore(asOf)
                         && nodes().stream().noneMatch(this::isReporting)
                         && nodes().stream().anyMatch(node -> node(node).isReporting(readUntil)));
+    }
+
+    public boolean isWithoutFailoverService() {
+        return withoutFailoverService;
     }
 
     /// Whether the cluster was registered but Kafka has no view of it. [#view] is then the last view that this

@@ -26,15 +26,14 @@ public final class FleetPicture {
     /// A sorted index, kept separately because applying a heartbeat needs only the hash map.
     private final ConcurrentMap<ClusterId, LiveCluster> byName = new ConcurrentSkipListMap<>();
     private final FindingThresholds limits;
-    private final Supplier<Instant> readUntil;
+    private final Supplier<ControlPlaneState> control;
 
     public FleetPicture(FindingThresholds limits) {
-        this(limits, () -> Instant.MAX);
+        this(limits, () -> ControlPlaneState.WORKING);
     }
 
-    /// `readUntil` supplies the time up to which all heartbeats have been applied.
-    public FleetPicture(FindingThresholds limits, Supplier<Instant> readUntil) {
-        this.readUntil = readUntil;
+    public FleetPicture(FindingThresholds limits, Supplier<ControlPlaneState> control) {
+        this.control = control;
         this.limits = limits;
     }
 
@@ -122,7 +121,7 @@ public final class FleetPicture {
             return;
         }
         clusters.compute(cluster, (name, existing) -> {
-            LiveCluster live = existing == null ? new LiveCluster(name, limits, readUntil) : existing;
+            LiveCluster live = existing == null ? new LiveCluster(name, limits, control) : existing;
             apply.accept(live);
             byName.put(name, live);
             return live;

@@ -22,7 +22,7 @@ public final class LiveCluster {
 
     private final ClusterId cluster;
     private final FindingThresholds limits;
-    private final Supplier<Instant> readUntil;
+    private final Supplier<ControlPlaneState> control;
     /// The state without the updates held in `counters`.
     private MonitoredCluster base;
     /// One entry for each node that has a heartbeat in `base`.
@@ -37,8 +37,8 @@ public final class LiveCluster {
     private long viewOffset;
     private boolean viewLost;
 
-    LiveCluster(ClusterId cluster, FindingThresholds limits, Supplier<Instant> readUntil) {
-        this.readUntil = readUntil;
+    LiveCluster(ClusterId cluster, FindingThresholds limits, Supplier<ControlPlaneState> control) {
+        this.control = control;
         this.cluster = cluster;
         this.limits = limits;
         this.base = MonitoredCluster.unknown(cluster);
@@ -70,7 +70,7 @@ public final class LiveCluster {
     }
 
     public synchronized ClusterSnapshot at(Instant asOf) {
-        return new ClusterSnapshot(state(), asOf, limits, viewLost, readUntil.get());
+        return new ClusterSnapshot(state(), asOf, limits, viewLost, control.get());
     }
 
     synchronized ClusterView view() {

@@ -3,6 +3,7 @@ package io.pgbaton.monitor.fleet;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.fleet.Obstacle;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -81,8 +82,10 @@ public record MonitoredCluster(
         more.addFirst(event);
         more.sort(ClusterEvent.NEWEST_FIRST);
         ClusterEvent synchronous = lastSynchronousEvent(more).orElse(null);
+        ClusterEvent obstacle =
+                more.stream().filter(Obstacle::isChangedBy).findFirst().orElse(null);
         for (int index = more.size() - 1; more.size() > RECENT_EVENTS; index--) {
-            if (!more.get(index).equals(synchronous)) {
+            if (!more.get(index).equals(synchronous) && !more.get(index).equals(obstacle)) {
                 more.remove(index);
             }
         }
@@ -107,7 +110,7 @@ public record MonitoredCluster(
     }
 
     ClusterSnapshot at(Instant asOf, FindingThresholds limits) {
-        return new ClusterSnapshot(this, asOf, limits, false, asOf);
+        return new ClusterSnapshot(this, asOf, limits, false, new ControlPlaneState(asOf, false));
     }
 
     private MonitoredCluster withNode(NodeId node, String boot, UnaryOperator<MonitoredNode> change) {

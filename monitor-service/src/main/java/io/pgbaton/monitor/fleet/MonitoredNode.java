@@ -150,6 +150,14 @@ public record MonitoredNode(
         return Optional.ofNullable(description).map(NodeDescribed::condition);
     }
 
+    /// Whether replay has stopped because a setting is lower than on the primary. Older agents send only a text.
+    boolean hasSettingsTooLow() {
+        return condition()
+                .filter(found -> Boolean.TRUE.equals(found.settingsTooLow())
+                        || String.valueOf(found.details()).startsWith("it replays nothing more"))
+                .isPresent();
+    }
+
     /// Returns why the agent cannot control its PgBouncer.
     public Optional<String> poolerProblem() {
         return Optional.ofNullable(description).map(NodeDescribed::pooler).map(NodeDescribed.Pooler::problem);

@@ -9,6 +9,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.ControlPlaneState;
 import io.pgbaton.monitor.fleet.EventFilter;
 import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.pgbaton.monitor.fleet.FleetPicture;
@@ -43,8 +44,13 @@ public class LiveFleet implements CommandLabels {
     private final Map<Topic, Instant> readUntil = new ConcurrentHashMap<>();
     private final Set<ClusterId> changed = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean withoutFailoverService;
+
     LiveFleet(FindingThresholds limits) {
-        this.state = new FleetPicture(limits, () -> readUntil.getOrDefault(Topic.HEARTBEATS, Instant.MAX));
+        this.state = new FleetPicture(
+                limits,
+                () -> new ControlPlaneState(
+                        readUntil.getOrDefault(Topic.HEARTBEATS, Instant.MAX), withoutFailoverService));
     }
 
     /// Applies a report. Only the heartbeat consumer thread may call this.
@@ -87,6 +93,13 @@ public class LiveFleet implements CommandLabels {
     /// Records that everything in this topic up to `asOf` has been applied.
     public void readUntil(Topic topic, Instant asOf) {
         readUntil.put(topic, asOf);
+    }
+
+    public void withoutFailoverService(boolean absent) {
+        if (absent != withoutFailoverService) {
+            withoutFailoverService = absent;
+            state.clusters().forEach(live -> changed.add(live.cluster()));
+        }
     }
 
     /// Whether the state is current. It is stale while Kafka is unavailable or the monitor is lagging.

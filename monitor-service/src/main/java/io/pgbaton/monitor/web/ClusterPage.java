@@ -2,6 +2,7 @@ package io.pgbaton.monitor.web;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.fleet.ClusterStatus;
+import io.pgbaton.contracts.fleet.Obstacle;
 import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
 import io.pgbaton.monitor.diagnose.Diagnosis;
@@ -28,7 +29,8 @@ public record ClusterPage(
             String phase,
             String synchronous,
             List<String> labels,
-            List<String> issues) {}
+            List<String> issues,
+            @Nullable Obstacle obstacle) {}
 
     /// The failover readiness: the score, its deductions, and in `cost` the expected downtime and data loss.
     public record Forecast(
@@ -69,7 +71,8 @@ public record ClusterPage(
                         .map(set -> synchronous(set, now))
                         .orElse(""),
                 labels(status.labels()),
-                status.standing().issues());
+                status.standing().issues(),
+                status.obstacle());
     }
 
     private static Forecast forecast(ClusterReadiness readiness, @Nullable DrillResult drill) {

@@ -4,12 +4,13 @@ import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.monitor.fleet.SizeText;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A node's status split into its mark and text for display. `tone` is `good`, `busy`, `warn` or `bad`.
-public record NodeBadge(int id, String name, String role, String mark, String word) {
+public record NodeBadge(int id, String name, String role, String mark, String word, String tone) {
 
     static NodeBadge of(NodeStatus node) {
         String status = node.status();
@@ -18,19 +19,20 @@ public record NodeBadge(int id, String name, String role, String mark, String wo
                 node.profile().name(),
                 node.role().name().toLowerCase(Locale.ROOT),
                 status.substring(0, 1).strip(),
-                status.substring(1).strip());
+                status.substring(1).strip(),
+                toneOf(Objects.requireNonNullElse(node.state(), NodeStatus.State.UNKNOWN)));
     }
 
     public boolean primary() {
         return role.equals(Role.PRIMARY.name().toLowerCase(Locale.ROOT));
     }
 
-    public String tone() {
-        return switch (mark) {
-            case "-" -> "bad";
-            case "?", "!" ->
-                word.equals("rebuilding") || word.equals("restoring") || word.startsWith("cloning") ? "busy" : "warn";
-            default -> "good";
+    private static String toneOf(NodeStatus.State state) {
+        return switch (state) {
+            case RUNNING, DELAYED, PAUSED, REPLAY_STOPPED -> "good";
+            case REBUILDING, RESTORING -> "busy";
+            case MISMATCHED, RESTORED, NO_DATA, OTHER_SYSTEM, NOT_RESPONDING, UNREACHABLE, UNKNOWN -> "warn";
+            case FAILED -> "bad";
         };
     }
 

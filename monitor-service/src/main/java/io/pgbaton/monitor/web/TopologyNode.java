@@ -37,10 +37,13 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
         if (node.node().equals(status.primary()) || isWitness) {
             return isWitness ? "monitoring" : "";
         }
-        boolean detached = status.standing().issues().stream()
-                .anyMatch(issue -> issue.contains(" " + node.profile().name() + " is not attached"));
+
         boolean healthy = NodeBadge.of(node).tone().equals("good");
-        return healthy && !detached && Topology.upstream(node).isPresent() ? "streaming" : "not streaming";
+        return healthy
+                        && status.messageOf("standby_detached", node.node()).isEmpty()
+                        && Topology.upstream(node).isPresent()
+                ? "streaming"
+                : "not streaming";
     }
 
     private static Facts facts(NodeStatus node) {

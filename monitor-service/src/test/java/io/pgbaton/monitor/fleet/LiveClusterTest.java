@@ -22,7 +22,8 @@ class LiveClusterTest {
     private static final ClusterId ORDERS = new ClusterId("orders");
     private static final Instant NOW = Instant.parse("2026-11-23T04:00:00.123456789Z");
 
-    private final LiveCluster live = new LiveCluster(ORDERS, FindingThresholds.DEFAULTS, () -> Instant.MAX);
+    private final LiveCluster live =
+            new LiveCluster(ORDERS, FindingThresholds.DEFAULTS, () -> ControlPlaneState.WORKING);
     private final Random random = new Random(17);
 
     @Test

@@ -12,6 +12,7 @@ import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
+import io.pgbaton.monitor.fleet.ControlPlaneState;
 import io.pgbaton.monitor.fleet.FindingThresholds;
 import io.pgbaton.monitor.fleet.FleetPicture;
 import io.prometheus.client.Collector.MetricFamilySamples;
@@ -170,7 +171,8 @@ class FleetSeriesTest {
     @ParameterizedTest
     @ValueSource(ints = {8, 600})
     void clusterIsNeitherDownNorHealthyWithoutKafka(int seconds) {
-        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS, () -> RECEIVED_AT);
+        FleetPicture picture =
+                new FleetPicture(FindingThresholds.DEFAULTS, () -> new ControlPlaneState(RECEIVED_AT, false));
         picture.apply(Views.steady("orders", 1, 2));
         picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT);
         List<ClusterSnapshot> fleet = picture.at(RECEIVED_AT.plusSeconds(seconds));

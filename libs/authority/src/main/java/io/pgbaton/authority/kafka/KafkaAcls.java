@@ -72,6 +72,7 @@ public final class KafkaAcls {
                 topic(MONITOR, Topic.EVENTS, READ, WRITE),
                 topic(MONITOR, Topic.VIEWS, READ),
                 new KafkaAcl(MONITOR, GROUP, "pgbaton-monitor-history-*", List.of(READ)),
+                new KafkaAcl(MONITOR, GROUP, "pgbaton-failover", List.of(AclOperation.DESCRIBE)),
                 topic(NOTIFIER, Topic.EVENTS, READ, WRITE),
                 topic(NOTIFIER, Topic.DEAD_LETTERS, WRITE),
                 topic(NOTIFIER, Topic.REQUESTS, WRITE),

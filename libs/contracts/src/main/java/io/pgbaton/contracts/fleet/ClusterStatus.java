@@ -10,11 +10,15 @@ import io.pgbaton.contracts.text.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The current status of a cluster: the response of `GET /api/v1/clusters/{cluster}` and an element of `GET
 /// /api/v1/clusters`. `primary` comes from the view and is null before registration.
+///
+/// @param findings the `issues` of `standing` with their codes; older monitors omit them
+/// @param obstacle null if the cluster has a primary and can fail over; older monitors omit it
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterStatus(
         ClusterId cluster,
@@ -22,7 +26,19 @@ public record ClusterStatus(
         Standing standing,
         @Nullable NodeId primary,
         List<NodeStatus> nodes,
-        @Nullable Outlook failover) {
+        @Nullable Outlook failover,
+        List<Issue> findings,
+        @Nullable Obstacle obstacle) {
+
+    public ClusterStatus(
+            ClusterId cluster,
+            Health health,
+            Standing standing,
+            @Nullable NodeId primary,
+            List<NodeStatus> nodes,
+            @Nullable Outlook failover) {
+        this(cluster, health, standing, primary, nodes, failover, List.of(), null);
+    }
 
     public ClusterStatus(
             ClusterId cluster, Health health, Standing standing, @Nullable NodeId primary, List<NodeStatus> nodes) {
@@ -32,6 +48,18 @@ public record ClusterStatus(
     @JsonCreator
     public ClusterStatus {
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
+        findings = findings == null ? List.of() : List.copyOf(findings);
+    }
+
+    /// A current problem. `finding` is a name from docs/reference/findings.md, and `node` is null for the cluster.
+    public record Issue(String finding, @Nullable NodeId node, String message) {}
+
+    /// Returns the message of the finding with this name about `node`.
+    public Optional<String> messageOf(String finding, NodeId node) {
+        return findings.stream()
+                .filter(issue -> issue.finding().equals(finding) && node.equals(issue.node()))
+                .map(Issue::message)
+                .findFirst();
     }
 
     /// Returns the merged labels of all nodes. The primary's labels take precedence.

@@ -1,6 +1,7 @@
 package io.pgbaton.contracts.fleet;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's last reported status, in repmgr's terms. `role` is the registered role from the view, which can differ
 /// from the one in `reported`. `status` is the text of repmgr's `cluster show`, such as `* running`.
+/// `state` is the code for that text; older monitors omit it.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeStatus(
         NodeId node,
@@ -26,7 +28,8 @@ public record NodeStatus(
         Reported reported,
         List<String> pendingRestart,
         @Nullable Exclusion exclusion,
-        @Nullable WorkProgress progress) {
+        @Nullable WorkProgress progress,
+        @Nullable State state) {
 
     /// The `status` while the monitor has no current data from Kafka.
     public static final String UNKNOWN = "? unreachable or unknown";
@@ -49,6 +52,55 @@ public record NodeStatus(
 
     public NodeStatus(NodeId node, NodeProfile profile, Role role, String status, Reported reported) {
         this(node, profile, role, status, reported, List.of(), null);
+    }
+
+    public NodeStatus(
+            NodeId node,
+            NodeProfile profile,
+            Role role,
+            String status,
+            Reported reported,
+            List<String> pendingRestart,
+            @Nullable Exclusion exclusion,
+            @Nullable WorkProgress progress) {
+        this(node, profile, role, status, reported, pendingRestart, exclusion, progress, null);
+    }
+
+    /// The state of a node, as its agent reports it and compared with its registration.
+    public enum State {
+        RUNNING,
+        /// Running, with `recovery_min_apply_delay`.
+        DELAYED,
+        /// Running, with replay paused.
+        PAUSED,
+        /// Running, but unable to replay until it is restarted with higher settings.
+        REPLAY_STOPPED,
+        /// Running without a registration, or not in the registered role.
+        MISMATCHED,
+        /// In a point-in-time recovery, before or at its target.
+        RESTORING,
+        RESTORED,
+        /// Being rewound or cloned.
+        REBUILDING,
+        NO_DATA,
+        OTHER_SYSTEM,
+        /// Starting, stopping or hung.
+        NOT_RESPONDING,
+        FAILED,
+        /// The agent sends no heartbeats.
+        UNREACHABLE,
+        /// The monitor has no current data, or this version does not know the state.
+        @JsonEnumDefaultValue
+        UNKNOWN;
+
+        public boolean runsAsRegistered() {
+            return this == RUNNING || this == DELAYED || this == PAUSED || this == REPLAY_STOPPED;
+        }
+
+        /// Whether the server is down, or nothing is known about it.
+        public boolean isUnavailable() {
+            return this == NOT_RESPONDING || this == FAILED || this == UNREACHABLE || this == UNKNOWN;
+        }
     }
 
     /// Why an operation keeps a node from being elected.
