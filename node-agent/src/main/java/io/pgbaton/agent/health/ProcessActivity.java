@@ -29,6 +29,7 @@ public final class ProcessActivity {
     private long sampledAt = System.nanoTime();
     private long computingSince = sampledAt;
     private int busySamples;
+    private int awakeSamples;
 
     record Counters(long bytes, Duration cpu, long switches, boolean waitsForDisk) {}
 
@@ -46,8 +47,19 @@ public final class ProcessActivity {
                             .isPresent()
                     ? busySamples + 1
                     : 0;
+            awakeSamples = busySamples > 0
+                            && find().filter(found -> !read(found, "status").contains("(sleeping)"))
+                                    .isPresent()
+                    ? awakeSamples + 1
+                    : 0;
         }
         return busySamples >= BUSY_SAMPLES;
+    }
+
+    /// Like [#isBusy], but false for a process that reads between sleeps. A standby that waits for WAL reads its last
+    /// pages again at every retry.
+    boolean isBusyWithoutSleeping() {
+        return isBusy() && awakeSamples >= BUSY_SAMPLES;
     }
 
     /// Returns the process title, or an empty string if the process is not running.

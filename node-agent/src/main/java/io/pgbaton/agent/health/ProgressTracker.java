@@ -27,11 +27,15 @@ public final class ProgressTracker {
     /// A smaller backlog is not reported, because it may be an incomplete record that is never replayed.
     private static final long MIN_BACKLOG_BYTES = 16 << 20;
 
+    private static final long RECENT_NANOS = Duration.ofSeconds(1).toNanos();
+
     private final DataDirectory directory;
     private final ProcessActivity startup;
     private volatile @Nullable WorkMeter action;
     private volatile @Nullable WorkMeter replay;
     private @Nullable Range range;
+    private @Nullable Lsn lastReplayed;
+    private long advancedAt;
 
     private record Range(Lsn from, Lsn to) {}
 
@@ -100,11 +104,20 @@ public final class ProgressTracker {
             range = new Range(position.replayed(), position.furthest());
         }
         Range all = rangeFrom(wal.timeline(), position.replayed());
-        if (all.to().bytesAheadOf(position.replayed()) >= MIN_BACKLOG_BYTES || startup.isBusy()) {
+        if (all.to().bytesAheadOf(position.replayed()) >= MIN_BACKLOG_BYTES || isWorking(position.replayed())) {
             advance(replayMeter(), all, position.replayed());
         } else {
             replay = null;
         }
+    }
+
+    /// A server that replays from an archive sleeps while `restore_command` runs, but its position advances.
+    private boolean isWorking(Lsn replayed) {
+        if (!replayed.equals(lastReplayed)) {
+            lastReplayed = replayed;
+            advancedAt = System.nanoTime();
+        }
+        return startup.isBusyWithoutSleeping() || (startup.isBusy() && System.nanoTime() - advancedAt < RECENT_NANOS);
     }
 
     private Range rangeFrom(Timeline timeline, Lsn at) throws IOException {
@@ -121,7 +134,7 @@ public final class ProgressTracker {
             meter = new WorkMeter(WorkProgress.Activity.REPLAY, System::nanoTime);
             replay = meter;
         }
-        if (startup.isBusy()) {
+        if (startup.isBusyWithoutSleeping()) {
             meter.markActive();
         }
         return meter;

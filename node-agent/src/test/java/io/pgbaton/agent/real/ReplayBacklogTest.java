@@ -70,6 +70,25 @@ class ReplayBacklogTest {
         cluster.await(2, beat -> beat.server().progress() == null);
     }
 
+    @Test
+    void restartedStandbyThatWaitsForWalReportsNoProgress(TestCluster cluster) {
+        TestNode first = cluster.primary(1);
+        TestNode second = cluster.standby(2);
+        first.server.execute("CREATE TABLE paid AS SELECT generate_series(1, 10000)");
+        second.awaitValue("SELECT count(*) FROM paid", "10000");
+        List.of(second, first).forEach(TestNode::killHost);
+        Term term = cluster.openElection(false);
+        second.startAgent();
+        second.awaitValue("SELECT pg_is_in_recovery()", "t");
+        cluster.await(2, _ -> !cluster.promises(term).isEmpty());
+        cluster.awaitHeartbeats(2, 8);
+
+        for (int heartbeat = 0; heartbeat < 6; heartbeat++) {
+            cluster.awaitHeartbeats(2, 1);
+            assertThat(cluster.last(2).server().progress()).isNull();
+        }
+    }
+
     /// Rules F5a and F9.
     @Test
     void fetchesTailOfManyPartsAndAbandonsStalledPromotion(TestCluster cluster) {
