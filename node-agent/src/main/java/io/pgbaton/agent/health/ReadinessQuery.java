@@ -17,18 +17,21 @@ public final class ReadinessQuery {
     /// aborted.
     private static final String SQL = """
             SELECT (SELECT pg_catalog.count(*) FROM pg_catalog.pg_prepared_xacts)::int,
-                   (SELECT coalesce(pg_catalog.max(
-                               extract(epoch FROM pg_catalog.clock_timestamp() - xact_start) * 1000), 0)::bigint
-                      FROM pg_catalog.pg_stat_activity
-                     WHERE backend_type = 'client backend' AND pid <> pg_catalog.pg_backend_pid()
-                       AND (backend_xid IS NOT NULL OR backend_xmin IS NOT NULL)),
+                   coalesce(extract(epoch FROM pg_catalog.clock_timestamp() - oldest.xact_start) * 1000, 0)::bigint,
                    pg_catalog.current_setting('max_wal_senders')::int
                        - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_stat_replication
                            WHERE application_name <> 'pgbaton-agent')::int,
                    pg_catalog.current_setting('max_replication_slots')::int
                        - (SELECT pg_catalog.count(*) FROM pg_catalog.pg_replication_slots)::int,
                    pg_catalog.pg_is_in_recovery(),
-                   pg_catalog.has_function_privilege('pg_catalog.pg_promote(boolean, integer)', 'EXECUTE')
+                   pg_catalog.has_function_privilege('pg_catalog.pg_promote(boolean, integer)', 'EXECUTE'),
+                   'PID ' || oldest.pid || ', user ' || oldest.usename || ', database ' || oldest.datname
+                     || coalesce(', application ' || nullif(oldest.application_name, ''), '')
+              FROM (SELECT) AS one
+              LEFT JOIN (SELECT pid, usename, datname, application_name, xact_start FROM pg_catalog.pg_stat_activity
+                          WHERE backend_type = 'client backend' AND pid <> pg_catalog.pg_backend_pid()
+                            AND (backend_xid IS NOT NULL OR backend_xmin IS NOT NULL)
+                          ORDER BY xact_start LIMIT 1) AS oldest ON true
             """;
 
     private ReadinessQuery() {}
@@ -62,7 +65,8 @@ public final class ReadinessQuery {
                     new Readiness.Spare(row.getInt(3), slots, host.walBytes()),
                     primary ? SynchronousCommitState.unconfirmed(connection).orElse(null) : null,
                     VitalsQuery.run(connection, host, primary).orElse(null),
-                    promotionBlocker(row.getBoolean(6), host));
+                    promotionBlocker(row.getBoolean(6), host),
+                    row.getString(7));
         }
     }
 

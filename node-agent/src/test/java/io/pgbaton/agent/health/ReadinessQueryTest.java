@@ -2,6 +2,7 @@ package io.pgbaton.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.junit.RealPostgres;
@@ -18,6 +19,23 @@ import org.junit.jupiter.api.Test;
 class ReadinessQueryTest {
 
     private static final List<ServerVitals.Volume> DISKS = List.of(new ServerVitals.Volume("data", 5, 9));
+
+    @Test
+    void namesTheSessionOfTheOldestTransaction(PostgresServer server) throws Exception {
+        ReadinessQuery.HostFacts host =
+                new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of());
+        try (Connection agent = DriverManager.getConnection(server.jdbcUrl());
+                Connection client = DriverManager.getConnection(server.jdbcUrl() + "&ApplicationName=nightly")) {
+            assertThat(ReadinessQuery.run(agent, host).oldestSession()).isNull();
+
+            client.setAutoCommit(false);
+            String pid = Jdbc.column(client, "SELECT pg_backend_pid(), txid_current()")
+                    .getFirst();
+
+            assertThat(ReadinessQuery.run(agent, host).oldestSession())
+                    .isEqualTo("PID " + pid + ", user postgres, database postgres, application nightly");
+        }
+    }
 
     @Test
     void collectsVitalsWithoutSuperuser(PostgresServer server) throws Exception {

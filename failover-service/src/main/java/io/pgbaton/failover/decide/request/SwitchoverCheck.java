@@ -280,7 +280,8 @@ public record SwitchoverCheck(Situation situation, Request.Switchover wish, bool
         }
         long seconds = ready.oldestTransactionMillis() / 1_000;
         return seconds >= limits.oldestTransaction().toSeconds()
-                ? Optional.of("a transaction on " + name + " has been open for " + seconds + " s and would be aborted")
+                ? Optional.of("a transaction on " + name + " has been open for " + seconds + " s and would be aborted"
+                        + (ready.oldestSession() == null ? "" : " (" + ready.oldestSession() + ")"))
                 : Optional.empty();
     }
 

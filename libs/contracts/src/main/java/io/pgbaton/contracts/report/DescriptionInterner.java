@@ -51,6 +51,7 @@ public final class DescriptionInterner {
                         now.slotsOmitted(),
                         now.startedAt(),
                         now.synchronousStandbys()),
-                next.promotionBlocker());
+                next.promotionBlocker(),
+                next.oldestSession());
     }
 }

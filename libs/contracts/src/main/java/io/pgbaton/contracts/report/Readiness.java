@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// `archiveReady` is the number of WAL segments waiting for `archive_command`, or null if unknown.
 /// `preparedTransactions` and `oldestTransactionMillis` apply to a primary. `unconfirmed` is set only if a
 /// primary's commits are waiting for standbys that are not connected. Older agents do not send `vitals`.
-/// `promotionBlocker` is why the agent would be unable to promote this server, or null.
+/// `promotionBlocker` is why the agent would be unable to promote this server, or null. `oldestSession`
+/// identifies the session of the oldest transaction; older agents omit it.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Readiness(
         @Nullable Long archiveReady,
@@ -19,10 +20,30 @@ public record Readiness(
         Spare spare,
         @Nullable Unconfirmed unconfirmed,
         @Nullable ServerVitals vitals,
-        @Nullable String promotionBlocker) {
+        @Nullable String promotionBlocker,
+        @Nullable String oldestSession) {
 
     @JsonCreator
     public Readiness {}
+
+    public Readiness(
+            @Nullable Long archiveReady,
+            int preparedTransactions,
+            long oldestTransactionMillis,
+            Spare spare,
+            @Nullable Unconfirmed unconfirmed,
+            @Nullable ServerVitals vitals,
+            @Nullable String promotionBlocker) {
+        this(
+                archiveReady,
+                preparedTransactions,
+                oldestTransactionMillis,
+                spare,
+                unconfirmed,
+                vitals,
+                promotionBlocker,
+                null);
+    }
 
     public Readiness(
             @Nullable Long archiveReady,
