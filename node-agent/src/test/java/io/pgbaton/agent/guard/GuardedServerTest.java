@@ -191,6 +191,21 @@ class GuardedServerTest {
         assertThat(guard.logged()).doesNotContain("writable without a lease");
     }
 
+    /// L12: a working keeper outlasts any number of reloads, until a new one has renewed the lease.
+    @Test
+    void replacesKeeperOnlyWithOneThatWorks() throws IOException {
+        becomePrimary(4);
+        eventually("a keeper").until(guard::keepers, List.of(true)::equals);
+
+        Signal.HUP.sendTo(guard.pid());
+        eventually("a second keeper").until(guard::keepers, List.of(true, true)::equals);
+        Signal.HUP.sendTo(guard.pid());
+        eventually("a third keeper").until(guard::keepers, List.of(true, false, true)::equals);
+
+        Files.createFile(guard.home().resolve("renews"));
+        eventually("the first keeper to stop").until(guard::keepers, List.of(false, false, true)::equals);
+    }
+
     /// D2: the lease file is lost, and another primary can be elected when the lease expires.
     @Test
     void killsPrimaryWhoseStateDirectoryIsEmptied() throws IOException {

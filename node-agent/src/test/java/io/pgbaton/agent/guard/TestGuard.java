@@ -51,6 +51,16 @@ final class TestGuard implements AutoCloseable {
             exec sleep 600
             """;
 
+    /// A keeper that exited would interrupt the guard with a signal at an arbitrary moment.
+    private static final String STUB_KEEPER = """
+            state=${1%/*}/state
+            echo "$$" >>"${1%/*}/keepers"
+            while kill -0 "$2" 2>/dev/null; do
+                [ ! -e "${1%/*}/home/renews" ] || echo "$$" >"$(cat "$state/runtime")/keeper.pid"
+                sleep 0.2
+            done
+            """;
+
     private final Path directory = TestDirectories.temporary("guard");
     private final List<Process> started = new ArrayList<>();
     private final Path data;
@@ -66,6 +76,7 @@ final class TestGuard implements AutoCloseable {
             copy(SOURCES.resolve("bin"), directory.resolve("home/bin"));
             copy(SOURCES.resolve("sh"), directory.resolve("home/lib"));
             Files.writeString(directory.resolve("home/lib/agent.sh"), STUB_AGENT);
+            Files.writeString(directory.resolve("home/lib/keeper.sh"), STUB_KEEPER);
             Files.createFile(directory.resolve("home/lively"));
             Files.createSymbolicLink(installed(), home());
             Files.createFile(watchdog());
@@ -162,6 +173,14 @@ final class TestGuard implements AutoCloseable {
     /// Returns the running stub agent.
     java.util.Optional<ProcessId> agent() {
         return ProcessId.in(state().resolve("agent.pid"));
+    }
+
+    /// Returns whether each stub keeper that was started is still running, oldest first.
+    List<Boolean> keepers() {
+        return read(directory.resolve("keepers"))
+                .lines()
+                .map(pid -> Files.exists(Path.of("/proc", pid, "exe")))
+                .toList();
     }
 
     /// Waits for the agent that is about to take over.
