@@ -9,6 +9,8 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.Obstacle;
+import io.pgbaton.contracts.report.Defect;
+import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.fixture.Node;
@@ -19,6 +21,7 @@ import io.pgbaton.monitor.fleet.FleetPicture;
 import io.pgbaton.monitor.fleet.MonitoredCluster;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +86,37 @@ class CurrentObstacleTest {
 
         fleet.apply(N2.withState(2, ServerState.CRASHED), NOW);
         assertThat(obstacle(0).map(Obstacle::reason)).contains(Reason.NO_CANDIDATE);
+    }
+
+    @Test
+    void namesAStandbyThatWouldFailItsClients() {
+        Defect defect = Defect.of("data_volume", Defect.Impact.CLIENTS, "has almost no disk space left", "free some");
+        fleet.apply(
+                new NodeDescribed(
+                        N2.cluster(),
+                        N2.id(),
+                        N2.boot(),
+                        N2.profile(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        new Fitness(List.of(defect), Map.of(), List.of())),
+                NOW);
+
+        assertThat(obstacle(0).map(Obstacle::reason)).contains(Reason.STANDBY_UNFIT);
+        assertThat(status(0).messageOf("server_degraded", N2.id()))
+                .contains("n2 has almost no disk space left; free some.");
+    }
+
+    @Test
+    void newClusterNeedsItsRegistration() {
+        assertThat(StatusReport.of(MonitoredCluster.unknown(view.cluster()).at(NOW))
+                        .obstacle())
+                .extracting(Obstacle::reason)
+                .isEqualTo(Reason.NO_PRIMARY_REGISTERED);
     }
 
     @Test

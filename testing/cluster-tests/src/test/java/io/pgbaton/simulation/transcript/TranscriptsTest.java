@@ -44,7 +44,13 @@ class TranscriptsTest {
 
     @Test
     void everyReasonAppearsInTranscript() {
-        Set<Reason> missing = EnumSet.complementOf(EnumSet.of(Reason.UNKNOWN));
+        // Only the monitor uses the last four, and it is not simulated. Its CurrentObstacleTest has them.
+        Set<Reason> missing = EnumSet.complementOf(EnumSet.of(
+                Reason.UNKNOWN,
+                Reason.STANDBY_UNFIT,
+                Reason.NO_PRIMARY_REGISTERED,
+                Reason.KAFKA_UNAVAILABLE,
+                Reason.FAILOVER_SERVICE_UNAVAILABLE));
         String all = String.join(
                 "\n",
                 Transcript.all().stream()
