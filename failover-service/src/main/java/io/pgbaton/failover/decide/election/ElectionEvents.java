@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
 /// Emits the events of an open election, each at most once, and records why the election is waiting.
 public final class ElectionEvents {
     private static final Duration PROMISE_SPREAD = Duration.ofMillis(200);
-    private static final Duration LONG_WAIT = Duration.ofSeconds(10);
 
     private final Situation situation;
     private final Phase.Freezing freezing;
@@ -122,10 +121,18 @@ public final class ElectionEvents {
             return;
         }
         // The end of the grace period helps only if a node can then be chosen.
+        if (reportFailedRequest()) {
+            return;
+        }
+        if (answers.all().stream().noneMatch(node -> situation.isReporting(node.node()))) {
+            refuse(Reason.NO_CANDIDATE, "the nodes that have promised are silent");
+            return;
+        }
         RankingResult afterward = new ElectionRanking(
                         situation, freezing, answers, new LeaseEndProof(situation, true, Optional.empty()))
                 .best();
-        if (afterward.chosen().isPresent() || freezing.switchover() != null) {
+        if (afterward.chosen().isPresent()
+                || (freezing.switchover() != null && freezing.switchover().to() != null)) {
             refuse(
                     reason,
                     "it ends within " + new LeaseExtension(situation).grace().toSeconds() + " s");
@@ -158,9 +165,25 @@ public final class ElectionEvents {
                         .noneChosen(Explanation.Kind.REFUSED, ranking))));
     }
 
+    /// No other node replaces one that an administrator has named (rule F12), so waiting for a lost one does not help.
+    private boolean reportFailedRequest() {
+        Optional<String> why = freezing.cause() == Reason.REQUESTED_NODE_FAILED
+                ? Optional.of("no other node is promoted automatically")
+                : Optional.ofNullable(freezing.switchover())
+                        .filter(Phase.Switchover::inEmergency)
+                        .map(Phase.Switchover::to)
+                        .filter(node -> !situation.isReporting(node))
+                        .map(node -> situation.name(node) + " is silent");
+        why.ifPresent(evidence -> refuse(Reason.REQUESTED_NODE_FAILED, evidence));
+        return why.isPresent();
+    }
+
     /// Covers the waits that end with a timeout, if they last. A primary that still streams has its own event.
     public void reportLongWait() {
-        if (situation.phaseLasted(LONG_WAIT) && answers.alive().isEmpty()) {
+        boolean lasting = situation.phaseLasted(situation.rules().lease().multipliedBy(2))
+                && situation.phaseLasted(
+                        situation.rules().timeouts().promotion().dividedBy(3));
+        if (lasting && answers.alive().isEmpty() && !reportFailedRequest()) {
             List<NodeId> awaited = situation.view().servers().stream()
                     .map(ClusterView.Member::node)
                     .filter(node -> answers.of(node).isEmpty())
