@@ -2,6 +2,7 @@ package io.pgbaton.failover.decide;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
@@ -113,6 +114,9 @@ class RecoveryWaitTest {
         world.decide();
         world.get(1).recover(Duration.ZERO);
         assertWaitsFor(1);
+        assertThat(world.count(EventKind.FAILOVER_ABORTED))
+                .as("resolves the incident")
+                .isEqualTo(1);
     }
 
     private void assertWaitsFor(int node) {

@@ -1,5 +1,6 @@
 package io.pgbaton.failover.decide.election;
 
+import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -37,6 +38,12 @@ public record PromotionEvents(Situation situation, Phase.Promoting promoting, De
                     .about(situation.primary())
                     .with("action", ServiceAction.RESTART.word())
                     .forRequest(switchover.request()));
+            if (situation.isMarked(Milestone.of(Milestone.Kind.OUTAGE_REPORTED))) {
+                // The event of a restart resolves no incident.
+                draft.emit(EventDraft.of(EventKind.FAILOVER_ABORTED, name() + " has restarted and stays primary")
+                        .about(situation.primary())
+                        .because(Reason.PRIMARY_CAME_BACK));
+            }
         } else if (switchover != null) {
             emitAndExplain(switchover(switchover, timeline));
         } else {
