@@ -49,6 +49,12 @@ final class JsonSchemas {
         ObjectNode schema = kind.isList()
                 ? GENERATOR.generateSchema(List.class, kind.type())
                 : GENERATOR.generateSchema(kind.type());
+        // The generator lists only the first type name of a record.
+        for (JsonNode type : schema.findParents("const")) {
+            if (type instanceof ObjectNode names && names.path("const").asText().equals("set-policy")) {
+                names.removeAll().putArray("enum").add("set-policy").add("set-policy-2");
+            }
+        }
         ObjectNode titled = schema.objectNode();
         titled.set("$schema", schema.get("$schema"));
         titled.put("title", kind.title());

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "policy",
         description = {
             "Shows or changes the failover policy of one cluster or a selection, without a restart. reset returns the named settings, or all of them, to their defaults.",
-            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys, synchronous_zone_aware (off or on), synchronous_selection (quorum or priority), drain_time, permanent_slots and copy_member_slots (off or on). Only a reset that names permanent_slots removes them."
+            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys, synchronous_minimum, synchronous_zone_aware (off or on), synchronous_selection (quorum or priority), drain_time, permanent_slots and copy_member_slots (off or on). Only a reset that names permanent_slots removes them."
         },
         footer = {
             "",
@@ -78,14 +78,17 @@ public final class ClusterPolicyCommand extends OperationVerb {
                         session,
                         selector,
                         () -> new OperationAction.SetPolicy(
-                                Map.of(),
-                                arguments.isEmpty()
-                                        ? Stream.of(PolicySetting.values())
-                                                .filter(setting -> setting != PolicySetting.PERMANENT_SLOTS)
-                                                .map(PolicySetting::word)
-                                                .toList()
-                                        : arguments));
+                                Map.of(), arguments.isEmpty() ? resetByDefault() : arguments));
         };
+    }
+
+    /// `synchronous_minimum` is reset with its mode. Naming it would make an older service refuse the operation.
+    private static List<String> resetByDefault() {
+        return Stream.of(PolicySetting.values())
+                .filter(setting ->
+                        setting != PolicySetting.PERMANENT_SLOTS && setting != PolicySetting.SYNCHRONOUS_MINIMUM)
+                .map(PolicySetting::word)
+                .toList();
     }
 
     private Map<String, String> assignments(List<String> arguments) {

@@ -141,6 +141,12 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         losses.protectCommits(mode != SynchronousRules.Mode.OFF);
     }
 
+    /// Records that strict mode has taken effect on a running primary.
+    public void strictModeBegan() {
+        strict = true;
+        losses.protectCommits(true);
+    }
+
     /// Records that a node's data went back to `kept` without pgbaton's knowledge.
     public void dataReverted(NodeId node, Wal kept) {
         losses.reverted(node, kept);

@@ -14,6 +14,7 @@ import io.pgbaton.simulation.faults.ModeChanges;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.faults.PrimaryLoss;
+import io.pgbaton.simulation.faults.SynchronousMinimum;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
 import java.time.Duration;
@@ -104,6 +105,7 @@ public final class RandomWalk {
             if (drill.isEmpty()) {
                 combineFeatures(cluster, faults, shape);
                 changeModes(cluster, faults);
+                lowerMinimum(cluster, faults, shape);
             }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());
@@ -225,6 +227,25 @@ public final class RandomWalk {
         }
         if (cluster.isHealthy()) {
             new SlotReaders(cluster).check();
+        }
+    }
+
+    /// Loses standbys in strict mode with a minimum of one. Faults and the loss of the primary follow.
+    private void lowerMinimum(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        if (cluster.hosts().size() < 3
+                || !shape.percent(30)
+                || !cluster.isHealthy()
+                || cluster.hosts().stream().anyMatch(host -> host.disk().earlierRelease)) {
+            return;
+        }
+        new SynchronousMinimum(cluster, faults).loseStandbys();
+        injectFaults(cluster, faults::injectOne, shape);
+        faults.end();
+        recover(cluster);
+        cluster.run(Duration.ofSeconds(15));
+        if (cluster.isHealthy()) {
+            new PrimaryLoss(cluster, new ClusterFeatures(cluster, faults)).run();
+            recover(cluster);
         }
     }
 

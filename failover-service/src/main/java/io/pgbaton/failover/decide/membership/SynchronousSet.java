@@ -144,36 +144,39 @@ public final class SynchronousSet {
 
     /// Whether strict mode would have too few synchronous standbys without this node.
     public static boolean isIndispensable(Situation situation, NodeId node) {
-        SynchronousRules.Rule rule = situation.synchronousRule();
         boolean waitsForIt = situation.view().policy().commitsWaitFor().stream().anyMatch(set -> set.has(node));
-        return rule.mode() == SynchronousRules.Mode.STRICT && waitsForIt && !hasReplacement(situation, node);
+        return waitsForIt
+                && countOthers(situation, node) < situation.synchronousRule().minimum();
     }
 
     /// Whether enough other standbys can confirm commits.
     public static boolean hasReplacement(Situation situation, NodeId node) {
+        return countOthers(situation, node) >= situation.synchronousRule().standbys();
+    }
+
+    private static long countOthers(Situation situation, NodeId node) {
         return situation.view().members().stream()
-                        .filter(member -> !member.node().equals(node) && mayConfirm(situation, member))
-                        .count()
-                >= situation.synchronousRule().standbys();
+                .filter(member -> !member.node().equals(node) && mayConfirm(situation, member))
+                .count();
     }
 
     private ClusterPolicy.Synchronous of(Collection<NodeId> standbys) {
         return new ClusterPolicy.Synchronous(Math.min(rule.standbys(), standbys.size()), List.copyOf(standbys));
     }
 
-    /// The set stays as it is until enough standbys are available. After that it never shrinks below the required
-    /// size, and commits wait for standbys that are down.
+    /// The set stays as it is until enough standbys are available. After that it never shrinks below the minimum,
+    /// and commits wait for standbys that are down (rule F5c).
     private Optional<ClusterPolicy.Synchronous> strictSet(NavigableSet<NodeId> eligible) {
         boolean active = current.filter(set -> set.required() > 0 && !set.has(situation.primary()))
                 .isPresent();
-        if (eligible.size() < rule.standbys()) {
+        if (eligible.size() < rule.minimum()) {
             if (!active) {
                 return Optional.empty();
             }
             fill(
                     eligible,
                     situation.primary(),
-                    rule.standbys(),
+                    rule.minimum(),
                     current.orElse(EMPTY).standbys());
         }
         return Optional.of(of(eligible));
@@ -276,7 +279,7 @@ public final class SynchronousSet {
                             EventKind.SYNCHRONOUS_DEGRADED,
                             "Commits block until enough synchronous standbys are streaming")
                     .because(Reason.SYNCHRONOUS_SET_EMPTY)
-                    .with("required", Integer.toString(rule.standbys()))
+                    .with("required", Integer.toString(rule.minimum()))
                     .with("standbys", ""));
             return new ClusterPolicy.Synchronous(1, List.of(primary));
         }
@@ -306,7 +309,8 @@ public final class SynchronousSet {
     }
 
     /// Returns the policy that applies from the first commit of `chosen`, which leaves the set. In strict mode the
-    /// former primary fills its place if necessary. Otherwise only the standbys that promised remain.
+    /// former primary fills its place if necessary. Otherwise only the standbys that promised remain. Above the
+    /// minimum, commits wait for no more standbys than have promised.
     public ClusterPolicy afterPromotionOf(NodeId chosen, FreezeAnswers answers) {
         ClusterPolicy policy = situation.view().policy();
         if (current.filter(set -> set.required() > 0).isEmpty()
@@ -323,7 +327,8 @@ public final class SynchronousSet {
                 .filter(node -> situation.view().tagsOf(node).mayBeSynchronous())
                 .forEach(left::add);
         left.removeIf(node -> !rule.allows(situation.view(), chosen, node));
-        int required = current.orElseThrow().required();
+        long promised = left.stream().filter(answers::hasPromised).count();
+        int required = (int) Math.min(current.orElseThrow().required(), Math.max(promised, rule.minimum()));
         if (rule.mode() == SynchronousRules.Mode.STRICT) {
             fill(left, chosen, required, List.of(situation.primary()));
         } else {

@@ -50,19 +50,22 @@ record PolicyChangeCheck(Situation situation, OperationAction.SetPolicy change) 
                 situation.defaults().options().synchronous().of(view.cluster()).with(next);
         SynchronousRules.Rule current = situation.synchronousRule();
         boolean becomesZoneAware = rule.zoneAware() && !current.zoneAware();
+        if (change.set().containsKey(PolicySetting.SYNCHRONOUS_MINIMUM.word())
+                && rule.minimum() != rule.strictMinimum()) {
+            return Optional.of("synchronous_minimum requires synchronous_mode strict, and must not exceed"
+                    + " synchronous_standbys, which is " + rule.standbys());
+        }
         if (rule.mode() == SynchronousRules.Mode.OFF) {
             return Optional.of("synchronous_zone_aware requires synchronous_mode on or strict")
                     .filter(_ -> becomesZoneAware);
         }
-        boolean strict = rule.mode() == SynchronousRules.Mode.STRICT;
-        boolean stricter =
-                becomesZoneAware || (strict && (current.mode() != rule.mode() || rule.standbys() > current.standbys()));
+        boolean stricter = becomesZoneAware || rule.minimum() > current.minimum();
         long available = servers()
                 .filter(member -> member.electable()
                         && view.tagsOf(member.node()).mayBeSynchronous()
                         && rule.allows(view, situation.primary(), member.node()))
                 .count();
-        int needed = strict ? rule.standbys() : 1;
+        int needed = Math.max(1, rule.minimum());
         return stricter && available < needed
                 ? Optional.of("too few electable standbys" + (rule.zoneAware() ? " outside the primary's location" : "")
                         + " for this synchronous policy: " + available + " of " + needed)

@@ -91,7 +91,7 @@ record TaskReadiness(Situation situation, Operation operation) {
                 .filter(member -> member.profile().election().priority() > 0 && remainsElectable(member))
                 .filter(member -> situation.view().tagsOf(member.node()).mayBeSynchronous())
                 .count();
-        return remaining > rule.standbys()
+        return remaining > rule.minimum()
                 ? Optional.empty()
                 : Optional.of("too few standbys would remain for strict synchronous replication");
     }

@@ -70,6 +70,8 @@ public final class EffectiveRules {
                 PolicySetting.format(defaults.options().minimumInterval());
             case SYNCHRONOUS_MODE -> synchronous.mode().name().toLowerCase(Locale.ROOT);
             case SYNCHRONOUS_STANDBYS -> Integer.toString(synchronous.standbys());
+            case SYNCHRONOUS_MINIMUM ->
+                Integer.toString(synchronous.with(view.policy().overrides()).minimum());
             case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> "off";
             case SYNCHRONOUS_SELECTION -> "quorum";
             case DRAIN_TIME -> PolicySetting.format(PolicyOverrides.NONE.drainTime());

@@ -23,8 +23,8 @@ public record SynchronousRules(Rule defaultRule, Map<ClusterId, Rule> overrides)
     }
 
     /// `standbys` is the number of standbys that must confirm a commit. With `zoneAware`, they must be outside the
-    /// primary's location.
-    public record Rule(Mode mode, int standbys, boolean zoneAware) {
+    /// primary's location. Strict mode requires at most `strictMinimum` standbys while the others are unavailable.
+    public record Rule(Mode mode, int standbys, boolean zoneAware, int strictMinimum) {
         public Rule {
             if (standbys < 1) {
                 throw new IllegalArgumentException("synchronous-standbys is " + standbys + ": use 1 or more");
@@ -32,7 +32,7 @@ public record SynchronousRules(Rule defaultRule, Map<ClusterId, Rule> overrides)
         }
 
         public Rule(Mode mode, int standbys) {
-            this(mode, standbys, false);
+            this(mode, standbys, false, Integer.MAX_VALUE);
         }
 
         public Rule with(PolicyOverrides policy) {
@@ -45,7 +45,15 @@ public record SynchronousRules(Rule defaultRule, Map<ClusterId, Rule> overrides)
                             .orElse(standbys),
                     policy.get(PolicySetting.SYNCHRONOUS_ZONE_AWARE)
                             .filter("on"::equals)
-                            .isPresent());
+                            .isPresent(),
+                    policy.get(PolicySetting.SYNCHRONOUS_MINIMUM)
+                            .map(Integer::valueOf)
+                            .orElse(strictMinimum));
+        }
+
+        /// The number of standbys that commits wait for even if they are unavailable (rule F5c).
+        public int minimum() {
+            return mode == Mode.STRICT ? Math.min(standbys, strictMinimum) : 0;
         }
 
         /// Whether the location of `standby` lets it confirm the commits of `primary`.

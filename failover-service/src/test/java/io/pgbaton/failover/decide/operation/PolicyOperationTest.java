@@ -10,6 +10,7 @@ import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.policy.PolicySetting;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.failover.decide.request.Feasibility;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +97,67 @@ class PolicyOperationTest {
         assertThat(world.runUntil(() -> world.view().isPrimary(new NodeId(3)), SOON))
                 .isTrue();
         assertThat(synchronousStandbys()).containsExactly(2);
+    }
+
+    private void setMinimumOfOne(int standbys) {
+        set(Map.of("synchronous_mode", "strict", "synchronous_standbys", "" + standbys, "synchronous_minimum", "1"));
+    }
+
+    private int required() {
+        return world.view().policy().commitsWaitFor().orElseThrow().required();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum", "priority"})
+    void strictModeWaitsForTheAvailableStandbysButNotFewerThanTheMinimum(String selection) {
+        set(Map.of("synchronous_selection", selection));
+        setMinimumOfOne(3);
+        assertThat(required()).isEqualTo(3);
+
+        for (int lost : List.of(4, 3, 2)) {
+            world.get(lost).silent = true;
+            world.run(Duration.ofSeconds(20));
+            assertThat(required()).isEqualTo(Math.max(1, lost - 2));
+        }
+        assertThat(synchronousStandbys()).containsExactly(2);
+
+        world.get(3).silent = false;
+        world.get(4).silent = false;
+        world.run(Duration.ofSeconds(20));
+        assertThat(synchronousStandbys()).containsExactly(3, 4);
+        assertThat(required()).isEqualTo(2);
+    }
+
+    @Test
+    void newPrimaryDoesNotWaitForLostStandbysAboveTheMinimum() {
+        setMinimumOfOne(3);
+        world.get(1).silent = true;
+        world.get(4).silent = true;
+
+        assertThat(world.runUntil(() -> world.view().isPrimary(new NodeId(2)), Duration.ofMinutes(1)))
+                .isTrue();
+        assertThat(synchronousStandbys()).contains(3);
+        assertThat(required()).isEqualTo(1);
+    }
+
+    @Test
+    void standbyAboveTheMinimumMayLeave() {
+        Request.Wish leave = new Request.UnregisterNode(new NodeId(4), false);
+        setMinimumOfOne(3);
+        assertThat(world.check(leave)).isInstanceOf(Feasibility.Possible.class);
+
+        set(Map.of("synchronous_minimum", "3"));
+        assertThat(world.check(leave)).isInstanceOf(Feasibility.Refused.class);
+    }
+
+    @Test
+    void onlyTheMinimumMustBeElectable() {
+        assertThat(set(Map.of("synchronous_minimum", "1")).message()).contains("requires synchronous_mode strict");
+        setMinimumOfOne(4);
+        assertThat(required()).isEqualTo(3);
+
+        assertThat(set(Map.of("synchronous_minimum", "4")).message()).endsWith("3 of 4");
+        assertThat(set(Map.of("synchronous_minimum", "5")).message()).endsWith("synchronous_standbys, which is 4");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.pgbaton.contracts.operation;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeId;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.policy.PolicySetting;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = OperationAction.Restore.class, name = "restore"),
     @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
     @JsonSubTypes.Type(value = OperationAction.SwitchSite.class, name = "switch-site"),
-    @JsonSubTypes.Type(value = OperationAction.SetPolicy.class, name = "set-policy"),
+    @JsonSubTypes.Type(value = OperationAction.SetPolicy.class, name = "set-policy", names = "set-policy-2"),
     @JsonSubTypes.Type(value = OperationAction.SetAccess.class, name = "set-hba"),
     @JsonSubTypes.Type(value = OperationAction.RollbackAccess.class, name = "rollback-hba"),
     @JsonSubTypes.Type(value = OperationAction.RotatePasswords.class, name = "rotate-passwords"),
@@ -116,6 +118,15 @@ public sealed interface OperationAction {
             if (unset.stream().anyMatch(set::containsKey)) {
                 throw new IllegalArgumentException("a policy setting cannot be both set and reset");
             }
+        }
+
+        /// A reader that knows `set-policy` but not one of the settings would discard every view that contains the
+        /// operation. It reads an unknown type as [Unsupported], and keeps the view.
+        @JsonProperty
+        @JsonTypeId
+        String type() {
+            String added = PolicySetting.SYNCHRONOUS_MINIMUM.word();
+            return set.containsKey(added) || unset.contains(added) ? "set-policy-2" : "set-policy";
         }
     }
 

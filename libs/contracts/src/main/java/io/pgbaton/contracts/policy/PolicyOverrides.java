@@ -72,9 +72,13 @@ public record PolicyOverrides(
         return formerLeaseMillis == null ? current : Math.max(current, Math.max(formerLeaseMillis, configured));
     }
 
+    /// A reset of `synchronous_mode` also resets `synchronous_minimum`, which qualifies the mode.
     public PolicyOverrides changed(Map<String, String> set, List<String> unset) {
         Map<String, String> next = new TreeMap<>(values);
         unset.forEach(next::remove);
+        if (unset.contains(PolicySetting.SYNCHRONOUS_MODE.word())) {
+            next.remove(PolicySetting.SYNCHRONOUS_MINIMUM.word());
+        }
         next.putAll(set);
         PolicyOverrides changed = new PolicyOverrides(next, formerLeaseMillis);
         return changed.leaseMillis(0) == leaseMillis(0) ? changed : new PolicyOverrides(next, longestLeaseMillis(0));

@@ -24,7 +24,8 @@ public enum PolicySetting {
     SYNCHRONOUS_SELECTION,
     DRAIN_TIME,
     PERMANENT_SLOTS,
-    COPY_MEMBER_SLOTS;
+    COPY_MEMBER_SLOTS,
+    SYNCHRONOUS_MINIMUM;
 
     public static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
 
@@ -71,7 +72,7 @@ public enum PolicySetting {
             case DRAIN_TIME -> duration(text, Duration.ZERO, Duration.ofMinutes(1));
             case PERMANENT_SLOTS -> slotNames(text);
             case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> oneOf(asSwitch(text), "off", "on");
-            case SYNCHRONOUS_STANDBYS ->
+            case SYNCHRONOUS_STANDBYS, SYNCHRONOUS_MINIMUM ->
                 Optional.of(text)
                         .filter(count -> count.matches("[1-9][0-9]?"))
                         .orElseThrow(() -> invalid(text, "a number from 1 to 99"));

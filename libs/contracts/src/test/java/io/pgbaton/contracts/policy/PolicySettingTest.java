@@ -3,6 +3,9 @@ package io.pgbaton.contracts.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.operation.OperationAction;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -48,6 +51,31 @@ class PolicySettingTest {
             assertThat(policy.leaseMillis(0)).isEqualTo(millis);
             assertThat(policy.maximumLag()).contains(bytes);
         }
+    }
+
+    @Test
+    void resetsMinimumWithItsMode() {
+        PolicyOverrides policy =
+                new PolicyOverrides(Map.of("synchronous_mode", "strict", "synchronous_minimum", "1"), null);
+
+        assertThat(policy.changed(Map.of(), List.of("lease"))).isEqualTo(policy);
+        assertThat(policy.changed(Map.of(), List.of("synchronous_mode"))).isEqualTo(PolicyOverrides.NONE);
+    }
+
+    /// The first readers of `set-policy` reject a record that names the minimum, but accept an unknown type.
+    @ParameterizedTest
+    @CsvSource({
+        "synchronous_standbys, lease, set-policy",
+        "synchronous_minimum, lease, set-policy-2",
+        "synchronous_standbys, synchronous_minimum, set-policy-2"
+    })
+    void changeOfMinimumHasItsOwnType(String set, String unset, String type) {
+        OperationAction change = new OperationAction.SetPolicy(Map.of(set, "1"), List.of(unset));
+        byte[] json = JsonCodec.write(change);
+
+        assertThat(new String(json, StandardCharsets.UTF_8))
+                .isEqualTo("{\"type\":\"%s\",\"set\":{\"%s\":\"1\"},\"unset\":[\"%s\"]}", type, set, unset);
+        assertThat(JsonCodec.read(json, OperationAction.class)).isEqualTo(new JsonCodec.Known<>(change));
     }
 
     @Test

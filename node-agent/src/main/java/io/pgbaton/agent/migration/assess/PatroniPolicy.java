@@ -31,11 +31,15 @@ public record PatroniPolicy(PatroniConfig config, Set<String> members) {
         policy.put(PolicySetting.MINIMUM_FAILOVER_INTERVAL, "0");
         policy.put(PolicySetting.SYNCHRONOUS_MODE, "off");
         if (isSynchronous()) {
-            policy.put(PolicySetting.SYNCHRONOUS_MODE, config.isOn("synchronous_mode_strict", false) ? "strict" : "on");
+            boolean strict = config.isOn("synchronous_mode_strict", false);
+            long count = Math.clamp(config.number("synchronous_node_count", 1), 1, 99);
+            policy.put(PolicySetting.SYNCHRONOUS_MODE, strict ? "strict" : "on");
             policy.put(PolicySetting.SYNCHRONOUS_SELECTION, isQuorum() ? "quorum" : "priority");
-            policy.put(
-                    PolicySetting.SYNCHRONOUS_STANDBYS,
-                    Long.toString(Math.clamp(config.number("synchronous_node_count", 1), 1, 99)));
+            policy.put(PolicySetting.SYNCHRONOUS_STANDBYS, Long.toString(count));
+            if (strict && count > 1) {
+                // Patroni reduces the count to the available standbys. Its strict mode only keeps it above zero.
+                policy.put(PolicySetting.SYNCHRONOUS_MINIMUM, "1");
+            }
         }
         List<String> memberSlots = members.stream().map(PatroniSlots::nameFor).toList();
         List<String> physical = slots(false).stream()

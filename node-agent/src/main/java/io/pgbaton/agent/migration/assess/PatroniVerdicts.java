@@ -21,7 +21,7 @@ final class PatroniVerdicts {
             new Rule(
                     Survey.Verdict.MAPPED,
                     "synchronous_(mode|mode_strict|node_count)",
-                    "policy synchronous_mode, synchronous_selection and synchronous_standbys"),
+                    "policy synchronous_mode, synchronous_selection, synchronous_standbys and synchronous_minimum"),
             new Rule(
                     Survey.Verdict.MAPPED,
                     "slots\\..*",

@@ -20,9 +20,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PatroniTranslatorTest {
@@ -127,6 +129,17 @@ class PatroniTranslatorTest {
                         "copy_member_slots",
                         "on"));
         assertThat(policy.slots(true)).containsExactly("cdc");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2, strict, 1", "true, 1, strict,", "false, 2, on,"})
+    void strictModeRequiresOneStandby(boolean strict, String count, String mode, @Nullable String minimum)
+            throws IOException {
+        Map<String, String> policy = new PatroniPolicy(read(LOCAL, """
+        {"synchronous_mode": true, "synchronous_mode_strict": %s, "synchronous_node_count": %s}
+        """.formatted(strict, count)), Set.of()).values();
+        assertThat(policy).containsEntry("synchronous_mode", mode).containsEntry("synchronous_standbys", count);
+        assertThat(policy.get("synchronous_minimum")).isEqualTo(minimum);
     }
 
     @Test

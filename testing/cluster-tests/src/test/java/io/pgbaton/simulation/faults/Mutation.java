@@ -220,6 +220,10 @@ public enum Mutation {
     SLOTS_RELEASED_ONCE,
     /// R2: a rewind or clone waits for a frozen source, even after another node has replaced it.
     COPY_OUTLASTS_SOURCE,
+    /// F5c: strict mode waits for the desired number of standbys, whatever its minimum.
+    MINIMUM_IGNORED,
+    /// F5c: the synchronous set shrinks below the minimum.
+    MINIMUM_NOT_KEPT,
     /// Not a rule, but a property that masks some missing rules. Freeze responses share a partition with
     /// heartbeats, so reading a response implies reading the earlier heartbeats. With this mutation, responses
     /// overtake heartbeats.

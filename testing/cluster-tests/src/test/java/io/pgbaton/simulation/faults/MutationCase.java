@@ -136,6 +136,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.SILENCE_PERMITS_START), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.SLOTS_RELEASED_ONCE), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.COPY_OUTLASTS_SOURCE), Optional.empty(), 150),
+            new MutationCase(Set.of(Mutation.MINIMUM_IGNORED), Optional.empty(), 50),
+            new MutationCase(Set.of(Mutation.MINIMUM_NOT_KEPT), Optional.empty(), 50),
             new MutationCase(Set.of(Mutation.ANY_AGENT), Optional.of(Drill.SECOND_AGENT), 5),
             new MutationCase(Set.of(Mutation.FIRST_AGENT_KEPT), Optional.of(Drill.SECOND_AGENT_DURING_RESTORE), 10),
             new MutationCase(Set.of(Mutation.NO_FIRST_WINS), Optional.of(Drill.OWNER_STANDS), 30),
