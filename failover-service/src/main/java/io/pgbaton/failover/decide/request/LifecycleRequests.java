@@ -16,7 +16,9 @@ import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.policy.PolicyOverrides;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.text.NodeTags;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
@@ -64,6 +66,24 @@ record LifecycleRequests(Situation situation) {
         long lease = new PolicyOverrides(wish.policy(), null).leaseMillis(Long.MAX_VALUE);
         if (node.agent().filter(agent -> lease >= 3 * agent.heartbeatMillis()).isEmpty()) {
             return Feasibility.refused("the lease must be at least three times the heartbeat_interval of " + name);
+        }
+        int minimum = situation
+                .defaults()
+                .options()
+                .synchronous()
+                .of(situation.view().cluster())
+                .with(inheritedBy(wish.node()).overrides().changed(wish.policy(), List.of()))
+                .minimum();
+        long available = situation.evidence().nodes().stream()
+                .filter(other -> !other.node().equals(wish.node()) && situation.isReporting(other.node()))
+                .flatMap(other -> other.described().stream())
+                .filter(profile -> profile.kind() == NodeProfile.Kind.SERVER
+                        && profile.election().priority() > 0
+                        && new NodeTags(profile.tags()).mayBeSynchronous())
+                .count();
+        if (available < minimum) {
+            return Feasibility.notYet("too few electable standbys for strict synchronous replication: " + available
+                    + " of " + minimum + "; start their agents, with a priority above 0 and without the tag nosync");
         }
         return node.is(NodeCondition.WRITABLE)
                 ? Feasibility.possible("adopt " + name + " as the first primary", "set the policy " + wish.policy())

@@ -11,6 +11,7 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,24 @@ class FirstPrimaryTest {
                 .allMatch(policy -> policy.overrides().leaseMillis(0) == 30_000)
                 .noneMatch(policy ->
                         policy.commitsWaitFor().filter(set -> set.has(FIRST)).isPresent());
+        assertThat(world.view().policy().commitsWaitFor())
+                .contains(new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))));
+    }
+
+    @Test
+    void strictAdoptionRequiresTheMinimumOfElectableStandbys() {
+        world.agent(1).role = Role.PRIMARY;
+        world.agent(2).upstream = FIRST;
+        world.agent(3).election(0, "default", true).upstream = FIRST;
+        world.run(Duration.ofSeconds(2));
+        Map<String, String> policy = new HashMap<>(Map.of("synchronous_mode", "strict", "synchronous_standbys", "2"));
+        assertThat(world.check(new Request.AdoptPrimary(FIRST, policy)))
+                .asString()
+                .contains("too few electable standbys", "1 of 2");
+
+        policy.put("synchronous_minimum", "1");
+        world.submit(new Request.AdoptPrimary(FIRST, policy));
+        world.run(Duration.ofSeconds(20));
         assertThat(world.view().policy().commitsWaitFor())
                 .contains(new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))));
     }
