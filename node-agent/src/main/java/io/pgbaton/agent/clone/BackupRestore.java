@@ -36,8 +36,9 @@ record BackupRestore(
 
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(5);
 
-    /// The backup and its final location.
-    record Target(Backup backup, Path dataDirectory, Map<Path, Path> tablespaces) {}
+    /// The backup and its final location. `createLinks` is false if the agent links `pg_wal` itself or replaces a
+    /// server, whose files are still at the destinations of its links.
+    record Target(Backup backup, Path dataDirectory, Map<Path, Path> tablespaces, boolean createLinks) {}
 
     /// Finds the latest backup. Writes nothing.
     static BackupRestore find(AgentConfig.Backups backups, Path dataDirectory, TargetLayout layout, Sources sources)
@@ -58,9 +59,10 @@ record BackupRestore(
         }
         UpstreamQuery.Identity upstream =
                 sources.upstreams().identify(sources.order().source().streaming());
+        boolean createLinks = layout.wal().isEmpty() && !new DataDirectory(dataDirectory).hasServer();
         BackupRestore found = new BackupRestore(
                 tool,
-                new Target(backup, dataDirectory, layout.mapping()),
+                new Target(backup, dataDirectory, layout.mapping(), createLinks),
                 upstream,
                 sources.order(),
                 sources.programs());
@@ -152,7 +154,8 @@ record BackupRestore(
     }
 
     private PostgresPrograms.Result restore(Path restoreDirectory, Duration timeout) {
-        List<String> command = tool.restoreCommandLine(target.backup(), restoreDirectory, target.tablespaces());
+        List<String> command =
+                tool.restoreCommandLine(target.backup(), restoreDirectory, target.tablespaces(), target.createLinks());
         List<Path> filled = new ArrayList<>(externalDirectories());
         filled.add(restoreDirectory);
         try (CopyProgressMeter _ =

@@ -22,8 +22,9 @@ public sealed interface BackupTool permits PgBackRest, Barman {
     /// Returns the command that verifies a backup before a restore, or empty if the restore verifies it.
     Optional<List<String>> verifyCommandLine(Backup backup);
 
-    /// Returns the command that restores a backup into an empty directory as a standby.
-    List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces);
+    /// Returns the command that restores a backup into an empty directory as a standby. Without `createLinks`, it
+    /// writes only there and to the tablespaces, whatever the tool's configuration says about symbolic links.
+    List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces, boolean createLinks);
 
     /// Reverts the tool's changes to the server's settings.
     void revertSettings(Path restored) throws IOException;

@@ -79,7 +79,7 @@ record Barman(String server, Optional<Path> file) implements BackupTool {
 
     /// Restores no WAL. The server fetches what it needs.
     @Override
-    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces) {
+    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces, boolean createLinks) {
         List<String> command = command("recover", "--standby-mode", "--get-wal");
         for (Backup.Tablespace tablespace : backup.tablespaces()) {
             Path mapped = tablespaces.get(tablespace.location());

@@ -98,9 +98,12 @@ record PgBackRest(String stanza, Optional<Path> file) implements BackupTool {
     }
 
     @Override
-    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces) {
+    public List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces, boolean createLinks) {
         List<String> options =
                 new ArrayList<>(List.of("--set=" + backup.label(), "--pg1-path=" + into, "--type=standby"));
+        if (!createLinks) {
+            options.addAll(List.of("--no-link-all", "--reset-link-map"));
+        }
         for (Backup.Tablespace tablespace : backup.tablespaces()) {
             Path mapped = tablespaces.get(tablespace.location());
             if (mapped != null) {

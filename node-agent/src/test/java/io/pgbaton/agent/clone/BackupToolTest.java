@@ -55,7 +55,7 @@ class BackupToolTest {
                         new Backup.End(new Timeline(2), Lsn.parse("0/2000100")),
                         23033565,
                         List.of(new Backup.Tablespace("fast", Path.of("/srv/fast")))));
-        assertThat(pgBackRest.restoreCommandLine(backup, INTO, MAPPING))
+        assertThat(pgBackRest.restoreCommandLine(backup, INTO, MAPPING, true))
                 .containsExactly(
                         "pgbackrest",
                         "--config=/etc/b.conf",
@@ -79,7 +79,7 @@ class BackupToolTest {
 
         assertThat(backup.end()).isEqualTo(new Backup.End(new Timeline(3), Lsn.parse("0/5000000")));
         assertThat(backup.tablespaceLocations(MAPPING)).containsExactly(Path.of("/mnt/fast"));
-        assertThat(String.join(" ", barman.restoreCommandLine(backup, INTO, MAPPING)))
+        assertThat(String.join(" ", barman.restoreCommandLine(backup, INTO, MAPPING, true)))
                 .isEqualTo("barman -c /etc/b.conf recover --standby-mode --get-wal --tablespace fast:/mnt/fast"
                         + " orders 20261126T160637 /data.pgbaton-clone/restored");
         assertThat(barman.restoreCommand(Path.of("/data")))

@@ -104,7 +104,7 @@ class ReinitTest {
         awaitEvents(cluster, EventKind.STANDBY_CLONE, "Reinitialized from n1", 1);
     }
 
-    private static void requestReinit(TestCluster cluster, TestNode node) {
+    static void requestReinit(TestCluster cluster, TestNode node) {
         cluster.decide(new Decision.Clone(
                 cluster.id,
                 cluster.version(),

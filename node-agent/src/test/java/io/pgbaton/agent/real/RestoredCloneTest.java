@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clones from backups taken with the real pgBackRest and Barman.
 @RealCluster
@@ -79,6 +80,39 @@ class RestoredCloneTest {
                 .contains("of " + tool.program() + "'s")
                 .contains("Cloned from n1: restored backup ");
         assertThat(node.log()).contains("Clone progress: ");
+    }
+
+    /// On one host, the link in the backup leads to the primary's WAL. It stands in for the standby's own volume.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reinitializesStandbyWithWalVolumeAlthoughPgBackRestCreatesLinks(boolean linkAll, TestCluster cluster)
+            throws Exception {
+        TestNode primary = cluster.node(1);
+        TestBackups backups = TestBackups.prepare(primary.server, Tool.PGBACKREST);
+        primary.server.initdb(
+                "max_connections = 100", "archive_mode = on", "archive_command = '" + backups.archiveCommand() + "'");
+        Path link = primary.server.dataDirectory().resolve("pg_wal");
+        Files.createSymbolicLink(
+                link, Files.move(link, primary.server.dataDirectory().resolveSibling("wal")));
+        cluster.firstPrimary(primary);
+        backups.prepareArchive();
+        backups.take();
+        TestNode node = cluster.node(2, backups.settings("orders"));
+        Path volume = node.server.dataDirectory().resolveSibling("volume");
+        backups.configure("link-map=pg_wal=" + volume);
+        cluster.join(node);
+        assertThat(node.server.dataDirectory().resolve("pg_wal").toRealPath()).isEqualTo(volume);
+        if (linkAll) {
+            Files.writeString(
+                    backups.file(), Files.readString(backups.file()).replaceFirst("link-map=.*", "link-all=y"));
+        }
+
+        ReinitTest.requestReinit(cluster, node);
+
+        cluster.awaitEvent(2, EventKind.STANDBY_CLONE, "Reinitialized from n1: restored backup");
+        primary.server.execute("CREATE TABLE t AS SELECT 1 AS n");
+        node.awaitValue("SELECT count(*) FROM pg_class WHERE relname = 't'", "1");
+        assertThat(node.server.dataDirectory().resolve("pg_wal").toRealPath()).isEqualTo(volume);
     }
 
     @ParameterizedTest

@@ -68,9 +68,14 @@ record TestBackups(PostgresServer server, Tool tool, Path directory) {
         }
     }
 
+    /// Adds a line to the stanza's section of pgBackRest's configuration.
+    void configure(String setting) throws IOException {
+        Files.writeString(file(), setting + "\n", StandardOpenOption.APPEND);
+    }
+
     /// Adds a pgBackRest repository that has the stanza but no backup.
     void addEmptyRepository() throws IOException {
-        Files.writeString(file(), "repo2-path=" + directory.resolve("second") + "\n", StandardOpenOption.APPEND);
+        configure("repo2-path=" + directory.resolve("second"));
         prepareArchive();
     }
 
