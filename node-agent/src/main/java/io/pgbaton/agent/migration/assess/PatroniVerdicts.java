@@ -6,6 +6,7 @@ import java.util.List;
 /// The verdicts on those of Patroni's settings whose fate does not depend on their value.
 final class PatroniVerdicts {
 
+    /// `note` can refer to the groups of the pattern `names`.
     private record Rule(Survey.Verdict verdict, String names, String note) {}
 
     private static final List<Rule> RULES = List.of(
@@ -91,8 +92,12 @@ final class PatroniVerdicts {
                     "standbys connect with the superuser's TLS settings"),
             new Rule(
                     Survey.Verdict.UNSUPPORTED,
+                    "postgresql\\.recovery_conf\\.(restore_command|archive_cleanup_command|recovery_end_command)",
+                    "stays only on the current standbys; after --finish, run on the primary: ALTER SYSTEM SET $1 = 'VALUE'; SELECT pg_reload_conf();"),
+            new Rule(
+                    Survey.Verdict.UNSUPPORTED,
                     "postgresql\\.recovery_conf\\..*",
-                    "stays only on the current standbys; set it for all nodes with pgbaton cluster config"),
+                    "the agent controls how a standby recovers"),
             new Rule(
                     Survey.Verdict.UNSUPPORTED,
                     "postgresql\\.(parameters|pg_hba|pg_ident)_(primary|replica|standby_leader).*",
@@ -113,7 +118,8 @@ final class PatroniVerdicts {
         return RULES.stream()
                 .filter(rule -> name.matches(rule.names()))
                 .findFirst()
-                .map(rule -> new Survey.Judged(name, rule.verdict(), rule.note()))
+                .map(rule -> new Survey.Judged(
+                        name, rule.verdict(), name.replaceFirst("^(?:" + rule.names() + ")$", rule.note())))
                 .orElse(new Survey.Judged(name, Survey.Verdict.UNSUPPORTED, "pgbaton has no equivalent"));
     }
 }

@@ -142,6 +142,13 @@ class PatroniTranslatorTest {
         assertThat(policy.get("synchronous_minimum")).isEqualTo(minimum);
     }
 
+    /// `pgbaton cluster config` refuses `restore_command`.
+    @Test
+    void recommendsAlterSystemForRestoreCommand() {
+        assertThat(PatroniVerdicts.of("postgresql.recovery_conf.restore_command").note())
+                .contains("on the primary: ALTER SYSTEM SET restore_command = 'VALUE';");
+    }
+
     @Test
     void readsWindowsFileLikeCleanOne() throws IOException {
         assertThat(read("\uFEFF" + LOCAL.replace("\n", "\r\n"), "{}")).isEqualTo(read(LOCAL, "{}"));
