@@ -16,8 +16,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Logs in to every server of a Patroni cluster as the agents and the standbys will.
 final class PatroniServers {
@@ -30,6 +32,12 @@ final class PatroniServers {
                EXISTS (SELECT FROM pg_catalog.pg_stat_activity WHERE application_name ~ '^Patroni( heartbeat| restapi)?$')
         """;
 
+    private static final String IDLE_SLOTS = """
+        SELECT slot_name FROM pg_catalog.pg_replication_slots
+        WHERE slot_type = 'physical' AND NOT active AND pg_catalog.pg_is_in_recovery()
+        """;
+
+    final Set<String> idleSlots = new HashSet<>();
     final List<Survey.Registered> nodes = new ArrayList<>();
     final List<Finding> findings = new ArrayList<>();
     private final List<String> withPatroni = new ArrayList<>();
@@ -41,6 +49,7 @@ final class PatroniServers {
             Conninfo login = at(agent, address);
             try (Connection connection = sessions.open(login, TIMEOUT)) {
                 found = inspect(name, connection);
+                idleSlots.addAll(Jdbc.column(connection, IDLE_SLOTS));
                 login = at(streaming, address);
                 sessions.openReplication(login, TIMEOUT).close();
             } catch (SQLException e) {
@@ -120,7 +129,7 @@ final class PatroniServers {
                 new Survey.Patroni(
                         config.node().cluster().name(),
                         config.local().http().toString(),
-                        new PatroniPolicy(dynamic, members.keySet()).values(),
+                        new PatroniPolicy(dynamic, members.keySet()).values(servers.idleSlots),
                         List.of()));
     }
 }

@@ -131,7 +131,7 @@ final class PatroniSurveyor {
                 new Survey.Patroni(
                         config.get("scope").orElse("").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "-"),
                         httpListen(),
-                        new PatroniPolicy(config, members.keySet()).values(),
+                        new PatroniPolicy(config, members.keySet()).values(servers.idleSlots),
                         translator.verdicts()));
     }
 

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 /// Translates Patroni's dynamic configuration, including its defaults, into a cluster policy.
 public record PatroniPolicy(PatroniConfig config, Set<String> members) {
 
-    public Map<String, String> values() {
+    /// `idleSlots` are the inactive physical slots on the standbys. From version 4 on, Patroni keeps the members'
+    /// slots there by default. Only they show that, because a stopped Patroni cannot report its version.
+    public Map<String, String> values(Set<String> idleSlots) {
         Map<PolicySetting, String> policy = new EnumMap<>(PolicySetting.class);
         long ttl = Math.clamp(config.number("ttl", 30), 3, PolicySetting.MAX_TIMEOUT.toSeconds());
         policy.put(PolicySetting.LEASE, ttl + "s");
@@ -50,6 +52,7 @@ public record PatroniPolicy(PatroniConfig config, Set<String> members) {
         }
         if (usesSlots()
                 && (physical.size() < slots(false).size()
+                        || memberSlots.stream().anyMatch(idleSlots::contains)
                         || config.get("member_slots_ttl")
                                 .filter(time -> !time.matches("0\\D*"))
                                 .isPresent())) {

@@ -105,7 +105,7 @@ class PatroniTranslatorTest {
 
     @Test
     void policyHasPatronisDefaultsAndIgnoresLocalTimeouts() throws IOException {
-        assertThat(new PatroniPolicy(read(LOCAL, "{}"), Set.of()).values())
+        assertThat(new PatroniPolicy(read(LOCAL, "{}"), Set.of()).values(Set.of()))
                 .containsAllEntriesOf(
                         Map.of("lease", "30s", "maximum_lag", "1MB", "on_crash", "restart", "synchronous_mode", "off"));
     }
@@ -116,7 +116,7 @@ class PatroniTranslatorTest {
         {"ttl": "60", "synchronous_mode": "quorum", "synchronous_node_count": 2,
          "slots": {"barman": null, "db_1": {"type": "physical"}, "cdc": {"database": "d", "plugin": "pgoutput"}}}
         """), Set.of("DB-1"));
-        assertThat(policy.values())
+        assertThat(policy.values(Set.of()))
                 .containsAllEntriesOf(Map.of(
                         "lease",
                         "1min",
@@ -135,17 +135,26 @@ class PatroniTranslatorTest {
     @CsvSource({"true, 2, strict, 1", "true, 1, strict,", "false, 2, on,"})
     void strictModeRequiresOneStandby(boolean strict, String count, String mode, @Nullable String minimum)
             throws IOException {
-        Map<String, String> policy = new PatroniPolicy(read(LOCAL, """
+        Map<String, String> policy =
+                new PatroniPolicy(read(LOCAL, """
         {"synchronous_mode": true, "synchronous_mode_strict": %s, "synchronous_node_count": %s}
-        """.formatted(strict, count)), Set.of()).values();
+        """.formatted(strict, count)), Set.of()).values(Set.of());
         assertThat(policy).containsEntry("synchronous_mode", mode).containsEntry("synchronous_standbys", count);
         assertThat(policy.get("synchronous_minimum")).isEqualTo(minimum);
+    }
+
+    @Test
+    void copiesMemberSlotsIfPatroniDoesSoByDefault() throws IOException {
+        PatroniPolicy policy = new PatroniPolicy(read(LOCAL, "{}"), Set.of("db-1", "db-2"));
+        assertThat(policy.values(Set.of("db_1"))).containsEntry("copy_member_slots", "on");
+        assertThat(policy.values(Set.of("barman"))).doesNotContainKey("copy_member_slots");
     }
 
     /// `pgbaton cluster config` refuses `restore_command`.
     @Test
     void recommendsAlterSystemForRestoreCommand() {
-        assertThat(PatroniVerdicts.of("postgresql.recovery_conf.restore_command").note())
+        assertThat(PatroniVerdicts.of("postgresql.recovery_conf.restore_command")
+                        .note())
                 .contains("on the primary: ALTER SYSTEM SET restore_command = 'VALUE';");
     }
 
