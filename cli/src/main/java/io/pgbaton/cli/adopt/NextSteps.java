@@ -10,6 +10,11 @@ import java.util.stream.Collectors;
 /// The remaining migration steps for the operator, in order.
 final class NextSteps {
 
+    /// `systemctl mask` fails for a unit file in `/etc/systemd/system`. A false condition works anywhere.
+    private static final String BLOCK_PATRONI = "printf '[Unit]\\nConditionPathExists=!/\\n'"
+            + " | install -Dm644 /dev/stdin /etc/systemd/system/patroni.service.d/10-pgbaton.conf"
+            + " && systemctl daemon-reload";
+
     private NextSteps() {}
 
     /// Returns the steps that follow writing agent.conf.
@@ -85,6 +90,6 @@ final class NextSteps {
         return List.of(
                 afterFinishing(cluster).getFirst(),
                 "Review the settings with pgbaton cluster policy show " + cluster,
-                "Prevent Patroni from starting again: run systemctl mask patroni on every node");
+                "Prevent Patroni from starting again. On every node: " + BLOCK_PATRONI);
     }
 }
