@@ -9,7 +9,7 @@
       ansible.builtin.import_tasks: tasks/upgrade.yml
 
     - name: Check whether Kafka runs replaced files
-      ansible.builtin.shell: grep -qs '/opt/pgbaton/.*(deleted)' "/proc/$(systemctl show -P MainPID pgbaton-kafka)/maps"
+      ansible.builtin.shell: grep -qs '/opt/pgbaton/.*(deleted)' "/proc/$(systemctl show -p MainPID --value pgbaton-kafka)/maps"
       changed_when: false
       failed_when: false
       register: pgbaton_replaced
