@@ -49,7 +49,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
             writeAgentFiles();
             LocalInstallation.extend("pgbaton-history.service", "[Unit]\nConditionPathExists=!" + AGENT_CONF + "\n");
             HostCommand.of("systemctl", "disable", "--now", "pgbaton-history").run();
-            control.installation().enableAgent(UNIT);
+            control.installation().enableWithoutRestarts(UNIT);
             registration().asPrimary();
             registration().awaitReady();
         });
@@ -76,7 +76,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
         server.prepareHost();
         issueCredentials();
         writeAgentFiles();
-        control.installation().enableAgent(UNIT);
+        control.installation().enableWithoutRestarts(UNIT);
         registration().asClone(false);
         registration().awaitReady();
     }

@@ -58,7 +58,7 @@ record LocalBroker(ControlSetup control) {
             settings.values().removeIf(String::isEmpty);
             HostFiles.write(FILE, HostFiles.properties(settings), "root:", "644");
         }
-        control.installation().enable(UNIT + ".service");
+        control.installation().enableWithoutRestarts(UNIT);
     }
 
     private Map<String, String> reachableController(Map<String, String> settings) {

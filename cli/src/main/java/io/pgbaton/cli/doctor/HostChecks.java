@@ -65,6 +65,7 @@ record HostChecks(Session session, LocalInstallation installation) {
         }
         if (Files.exists(HostFiles.ETC.resolve("kafka.properties"))) {
             results.addAll(broker(HostFiles.readProperties(HostFiles.ETC.resolve("kafka.properties"))));
+            needrestart("pgbaton-kafka", "the Kafka broker").ifPresent(results::add);
         }
         if (Files.exists(HostFiles.ETC.resolve("history.env"))) {
             results.add(unit(
@@ -168,15 +169,7 @@ record HostChecks(Session session, LocalInstallation installation) {
                 List.of(configuration("pgbaton-agent", user, conf.file().toAbsolutePath())));
         conf.setting("credentials").ifPresent(path -> results.add(credentials(user, path)));
         conf.setting("data_directory").map(Path::of).map(ReplacedFiles::check).ifPresent(results::add);
-        if (Files.exists(Path.of("/etc/needrestart/needrestart.conf"))
-                && !Files.exists(LocalInstallation.NEEDRESTART_EXCEPTION)) {
-            results.add(new Checkup(
-                    Checkup.Grade.WARNING,
-                    "needrestart",
-                    "can restart the agent and PostgreSQL after a library update",
-                    "Copy " + installation.home().resolve("systemd/needrestart.conf") + " to "
-                            + LocalInstallation.NEEDRESTART_EXCEPTION));
-        }
+        needrestart("pgbaton-agent", "the agent and PostgreSQL").ifPresent(results::add);
         results.add(Checkup.of("pgbaton-agent", startAdvice("pgbaton-agent"), () -> {
             AgentHealthProbe probe = AgentHealthProbe.of(conf);
             if (!probe.isAlive()) {
@@ -185,6 +178,19 @@ record HostChecks(Session session, LocalInstallation installation) {
             return "responds at " + probe.address();
         }));
         return results;
+    }
+
+    private Optional<Checkup> needrestart(String unit, String affected) {
+        Path exceptions = LocalInstallation.NEEDRESTART_EXCEPTION;
+        if (!Files.exists(Path.of("/etc/needrestart/needrestart.conf"))
+                || (Files.exists(exceptions) && HostFiles.read(exceptions).contains(unit))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Checkup(
+                Checkup.Grade.WARNING,
+                "needrestart",
+                "can restart " + affected + " after a library update",
+                "Copy " + installation.home().resolve("systemd/needrestart.conf") + " to " + exceptions));
     }
 
     private Checkup configuration(String program, String user, Path file) {

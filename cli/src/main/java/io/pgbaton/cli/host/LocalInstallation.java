@@ -84,13 +84,17 @@ public record LocalInstallation(Path home) {
         HostCommand.of("systemctl", "daemon-reload").run();
     }
 
-    /// Starts an agent's unit, and keeps needrestart from restarting it together with PostgreSQL.
-    public void enableAgent(String unit) {
-        if (!Files.exists(NEEDRESTART_EXCEPTION)) {
-            HostCommand.of("install", "-Dm644", home.resolve("systemd/needrestart.conf"), NEEDRESTART_EXCEPTION)
-                    .run();
-        }
+    /// Starts the unit of an agent or a broker, and keeps needrestart from restarting it.
+    public void enableWithoutRestarts(String unit) {
+        installUnlessPresent(NEEDRESTART_EXCEPTION, HostFiles.read(home.resolve("systemd/needrestart.conf")));
         enable(unit + ".service");
+    }
+
+    private static void installUnlessPresent(Path file, String text) {
+        if (!Files.exists(file)) {
+            HostCommand.of("install", "-d", file.resolveSibling("")).run();
+            HostFiles.write(file, text, "root:", "644");
+        }
     }
 
     public static boolean isFreePort(int port) {

@@ -58,7 +58,7 @@ final class NodeSetup {
         } else {
             planStandby(plan);
         }
-        plan.add("agent", "start pgbaton-agent", () -> installation.enableAgent(UNIT));
+        plan.add("agent", "start pgbaton-agent", () -> installation.enableWithoutRestarts(UNIT));
         if (first) {
             plan.add(
                     "member",

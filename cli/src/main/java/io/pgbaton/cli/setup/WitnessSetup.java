@@ -58,7 +58,7 @@ record WitnessSetup(
                 () -> writeFiles(client));
         client.planEnrollment(plan);
         client.planCheck(plan);
-        plan.add("agent", "start " + unit, () -> installation.enableAgent(unit));
+        plan.add("agent", "start " + unit, () -> installation.enableWithoutRestarts(unit));
         plan.add(
                 NodeSetup.LAST_STEP,
                 "wait until the witness is a member of " + applicant.cluster(),

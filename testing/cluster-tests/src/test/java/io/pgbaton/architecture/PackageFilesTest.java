@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the files that connect the packages with the operating system, without installing them.
 class PackageFilesTest {
@@ -49,5 +51,20 @@ class PackageFilesTest {
                         "--check-config -f /agent.conf",
                         "systemctl reload pgbaton-agent.service",
                         "runs the new version");
+    }
+
+    /// needrestart evaluates the file as Perl, and skips a unit that matches an entry with the value 0.
+    @ParameterizedTest
+    @CsvSource({
+        "pgbaton-agent.service, 0",
+        "pgbaton-agent@history.service, 0",
+        "pgbaton-kafka.service, 0",
+        "pgbaton-monitor.service, ''"
+    })
+    void needrestartSkipsAgentsAndBrokers(String unit, String restart) throws IOException {
+        String script = Files.readString(SOURCES.resolve("systemd/needrestart.conf"))
+                + "print $nrconf{override_rc}{$_} for grep { $ARGV[0] =~ /$_/ } keys %{$nrconf{override_rc}};";
+
+        assertThat(ExternalCommand.run(TIMEOUT, List.of("perl", "-e", script, unit))).isEqualTo(restart);
     }
 }

@@ -36,6 +36,7 @@ class InitAndJoinTest {
 
             String init = hosts.run("control", "pgbaton init --host control --pg-bindir " + postgres.directory());
             assertThat(init).contains("https://control:8742/login#code=");
+            assertThat(hosts.run("control", "cat /etc/needrestart/conf.d/pgbaton.conf")).contains("pgbaton-kafka");
             assertThat(hosts.run("db1", join(init))).contains("done: register this node as the primary");
             String started = hosts.run("db1", sql("SELECT pg_postmaster_start_time()"));
             String token = hosts.run("control", "pgbaton token join --cluster orders --nodes 1");
