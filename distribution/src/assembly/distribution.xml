@@ -7,6 +7,11 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <files>
     <file>
+      <source>src/packages/logrotate</source>
+      <outputDirectory>share/logrotate</outputDirectory>
+      <destName>pgbaton</destName>
+    </file>
+    <file>
       <source>../notifier-service/src/main/resources/subscriptions-example.yaml</source>
       <outputDirectory>conf</outputDirectory>
       <destName>subscriptions.yaml</destName>

@@ -28,6 +28,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
     static final ClusterId NAME = new ClusterId("pgbaton-history");
     static final Path AGENT_CONF = HostFiles.ETC.resolve("history.conf");
     static final String UNIT = "pgbaton-agent@history";
+    private static final Path STATE = HistoryServer.DATA.resolveSibling("agent");
     static final int HTTP_PORT = 8747;
 
     /// The monitor uses the role `pgbaton`.
@@ -49,7 +50,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
             writeAgentFiles();
             LocalInstallation.extend("pgbaton-history.service", "[Unit]\nConditionPathExists=!" + AGENT_CONF + "\n");
             HostCommand.of("systemctl", "disable", "--now", "pgbaton-history").run();
-            control.installation().enableWithoutRestarts(UNIT);
+            startAgent();
             registration().asPrimary();
             registration().awaitReady();
         });
@@ -72,11 +73,16 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
                                 .run()));
     }
 
+    private void startAgent() {
+        control.installation().rotateServerLog(HistoryServer.USER, STATE.toString(), HistoryServer.USER);
+        control.installation().enableWithoutRestarts(UNIT);
+    }
+
     void cloneStandby() {
         server.prepareHost();
         issueCredentials();
         writeAgentFiles();
-        control.installation().enableWithoutRestarts(UNIT);
+        startAgent();
         registration().asClone(false);
         registration().awaitReady();
     }
@@ -125,8 +131,7 @@ record HistoryCluster(ControlSetup control, HistoryServer server) {
                 "host=" + host + " port=" + ControlSettings.HISTORY_PORT + " user=" + ROLE
                         + " dbname=postgres connect_timeout=2");
         settings.put("data_directory", HistoryServer.DATA.toString());
-        settings.put(
-                "state_directory", HistoryServer.DATA.resolveSibling("agent").toString());
+        settings.put("state_directory", STATE.toString());
         settings.put("pg_bindir", server.postgres().bindir());
         settings.put("passfile", PASSFILE.toString());
         settings.put("credentials", CREDENTIALS.path().toString());

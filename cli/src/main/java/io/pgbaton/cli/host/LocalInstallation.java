@@ -90,6 +90,19 @@ public record LocalInstallation(Path home) {
         enable(unit + ".service");
     }
 
+    /// Rotates the server logs in the default state directories, unless a package or an administrator does.
+    public void rotateServerLog() {
+        rotateServerLog("pgbaton", "/var/lib/pgbaton/*", "postgres");
+    }
+
+    public void rotateServerLog(String name, String stateDirectory, String user) {
+        installUnlessPresent(
+                Path.of("/etc/logrotate.d", name),
+                HostFiles.read(home.resolve("share/logrotate/pgbaton"))
+                        .replace("/var/lib/pgbaton/*", stateDirectory)
+                        .replace("su postgres postgres", "su " + user + " " + user));
+    }
+
     private static void installUnlessPresent(Path file, String text) {
         if (!Files.exists(file)) {
             HostCommand.of("install", "-d", file.resolveSibling("")).run();

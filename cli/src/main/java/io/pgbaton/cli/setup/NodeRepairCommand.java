@@ -21,6 +21,7 @@ public final class NodeRepairCommand implements Verb {
         HostIntegration host = HostIntegration.ofThisHost()
                 .orElseThrow(() -> CommandFailed.badConfig("the server on this host was not set up by `pgbaton join`"));
         SetupPlan.exclusively(host::repair);
+        LocalInstallation.of(session.environment()).rotateServerLog();
         session.result("done: this host's setup is up to date");
         return ExitCode.SUCCESS;
     }

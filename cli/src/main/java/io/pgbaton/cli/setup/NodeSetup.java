@@ -58,7 +58,10 @@ final class NodeSetup {
         } else {
             planStandby(plan);
         }
-        plan.add("agent", "start pgbaton-agent", () -> installation.enableWithoutRestarts(UNIT));
+        plan.add("agent", "start pgbaton-agent", () -> {
+            installation.rotateServerLog();
+            installation.enableWithoutRestarts(UNIT);
+        });
         if (first) {
             plan.add(
                     "member",

@@ -38,6 +38,7 @@ class InitAndJoinTest {
             assertThat(init).contains("https://control:8742/login#code=");
             assertThat(hosts.run("control", "cat /etc/needrestart/conf.d/pgbaton.conf")).contains("pgbaton-kafka");
             assertThat(hosts.run("db1", join(init))).contains("done: register this node as the primary");
+            assertThat(hosts.run("db1", "ls $(sed -n 's/ {$//p' /etc/logrotate.d/pgbaton)")).endsWith("/postgresql.log");
             String started = hosts.run("db1", sql("SELECT pg_postmaster_start_time()"));
             String token = hosts.run("control", "pgbaton token join --cluster orders --nodes 1");
             assertThat(hosts.run("db2", join(token) + " --host db2")).contains("done: clone the primary");
