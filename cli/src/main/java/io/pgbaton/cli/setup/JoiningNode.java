@@ -48,7 +48,8 @@ record JoiningNode(
                 "pg_ctl_options",
                 "-o \"-p " + server.port()
                         + (server.debianName() == null ? "" : " -c config_file=" + server.configFile())
-                        + (admission.first() ? "" : " -h '*'") + "\"");
+                        + (admission.first() ? "" : " -h '*'") + "\""
+                        + server.debianLog().map(file -> " -l " + file).orElse(""));
         settings.put("passfile", PASSFILE.toString());
         settings.put("credentials", CREDENTIALS.path().toString());
         Optional.ofNullable(serverCa).ifPresent(file -> settings.put("peer_sslrootcert", file));

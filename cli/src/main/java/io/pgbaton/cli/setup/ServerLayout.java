@@ -203,6 +203,15 @@ record ServerLayout(
         }
     }
 
+    /// Returns the file that Debian's scripts log to, which logrotate and log collectors already know.
+    Optional<Path> debianLog() {
+        Path link = configFile().resolveSibling("log");
+        return Optional.ofNullable(debianName)
+                .map(name -> Files.isSymbolicLink(link)
+                        ? link
+                        : Path.of("/var/log/postgresql/postgresql-" + postgres.major() + "-" + name + ".log"));
+    }
+
     /// Keeps the operating system from starting the server, which only the agent may do.
     void disableAutostart() {
         if (debianName != null) {

@@ -63,6 +63,15 @@ class SetupFilesTest {
     }
 
     @Test
+    void debianServerKeepsItsLogFile() {
+        JoiningNode node = new JoiningNode(
+                new AdmissionRequest.Applicant(new ClusterId("orders"), "db1", "", "", null), DEBIAN, "a", false, null);
+
+        assertThat(node.agentConf(new NodeAdmission(new NodeId(1), true, null), Map.of()))
+                .contains("postgresql.conf\" -l /var/log/postgresql/postgresql-15-main.log'");
+    }
+
+    @Test
     void suitableServerNeedsNoRestart() {
         ServerInspection server = new ServerInspection(READY, false, false, false);
 
