@@ -28,6 +28,16 @@ public record HostIntegration(ServerLayout server) {
 
     void repair() {
         extendUnits();
+        if (server.debianName() != null) {
+            // A file without the comment is the administrator's.
+            HostCommand.of(
+                            "sed",
+                            "-i",
+                            "/^# pgbaton-agent starts/{n;s/^manual$/disabled/}",
+                            server.configFile().resolveSibling("start.conf"))
+                    .as(ServerLayout.USER)
+                    .attempt();
+        }
         if (server.debianName() != null
                 && HostCommand.of("stat", "-c", "%a", server.configFile()).run().equals("600")) {
             // Debian's client wrapper reads this file as the calling user.

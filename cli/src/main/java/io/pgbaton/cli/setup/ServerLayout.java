@@ -212,12 +212,13 @@ record ServerLayout(
                         : Path.of("/var/log/postgresql/postgresql-" + postgres.major() + "-" + name + ".log"));
     }
 
-    /// Keeps the operating system from starting the server, which only the agent may do.
+    /// Keeps the operating system from starting the server, which only the agent may do. With `manual`,
+    /// `pg_upgradecluster` would still start a writable copy on the server's port.
     void disableAutostart() {
         if (debianName != null) {
             HostCommand.of("tee", configFile().resolveSibling("start.conf"))
                     .as(USER)
-                    .reading("# pgbaton-agent starts this server.\nmanual\n")
+                    .reading("# pgbaton-agent starts this server.\ndisabled\n")
                     .run();
             HostCommand.of("systemctl", "daemon-reload").run();
         }

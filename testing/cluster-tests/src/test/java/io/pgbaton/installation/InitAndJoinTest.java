@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("features")
 class InitAndJoinTest {
     private static final Map<String, String> ADDRESSES =
-            Map.of("control", "10.0.0.5", "db1", "10.0.0.11", "db2", "10.0.0.12");
+            Map.of("control", "10.0.0.5", "db1", "10.0.0.11", "db2", "10.0.0.12", "db3", "10.0.0.13");
 
     private final PostgresBinaries postgres = PostgresBinaries.find();
 
@@ -36,9 +36,11 @@ class InitAndJoinTest {
 
             String init = hosts.run("control", "pgbaton init --host control --pg-bindir " + postgres.directory());
             assertThat(init).contains("https://control:8742/login#code=");
-            assertThat(hosts.run("control", "cat /etc/needrestart/conf.d/pgbaton.conf")).contains("pgbaton-kafka");
+            assertThat(hosts.run("control", "cat /etc/needrestart/conf.d/pgbaton.conf"))
+                    .contains("pgbaton-kafka");
             assertThat(hosts.run("db1", join(init))).contains("done: register this node as the primary");
-            assertThat(hosts.run("db1", "ls $(sed -n 's/ {$//p' /etc/logrotate.d/pgbaton)")).endsWith("/postgresql.log");
+            assertThat(hosts.run("db1", "ls $(sed -n 's/ {$//p' /etc/logrotate.d/pgbaton)"))
+                    .endsWith("/postgresql.log");
             String started = hosts.run("db1", sql("SELECT pg_postmaster_start_time()"));
             String token = hosts.run("control", "pgbaton token join --cluster orders --nodes 1");
             assertThat(hosts.run("db2", join(token) + " --host db2")).contains("done: clone the primary");
@@ -51,7 +53,21 @@ class InitAndJoinTest {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofSeconds(1))
                     .untilAsserted(() -> assertStreaming(hosts));
+            if (postgres.directory().startsWith("/usr/lib/postgresql")) {
+                assertDebianServerIsProtected(hosts);
+            }
         }
+    }
+
+    private void assertDebianServerIsProtected(NamespaceHosts hosts) {
+        String token = hosts.run("control", "pgbaton token join --cluster billing --nodes 1");
+        hosts.run("db3", join(token).replace("orders --data-directory /var/lib/pgsql/data", "billing"));
+        assertThat(hosts.run("db3", "cat /var/log/postgresql/*-main.log")).contains("ready to accept connections");
+
+        String upgrade = "pg_upgradecluster $(ls /etc/postgresql) main 2>&1 || true";
+        assertThat(hosts.run("db3", upgrade)).contains("cluster is disabled");
+        hosts.run("db3", "sed -i s/^disabled/manual/ /etc/postgresql/*/main/start.conf; pgbaton node repair");
+        assertThat(hosts.run("db3", upgrade)).contains("cluster is disabled");
     }
 
     private void assertStreaming(NamespaceHosts hosts) {
