@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the files that connect the packages with the operating system, without installing them.
 class PackageFilesTest {
@@ -53,6 +54,16 @@ class PackageFilesTest {
                         "runs the new version");
     }
 
+    /// The package `postgresql` installs each new major version, and offers to upgrade the running server to it.
+    @ParameterizedTest
+    @ValueSource(strings = {"pgbaton", "pgbaton-server"})
+    void recommendsOnlyVersionedServers(String name) {
+        assertThat(SOURCES.resolve("packages/" + name + "/control"))
+                .content()
+                .containsPattern("Recommends: postgresql-\\d+ ")
+                .doesNotContainPattern("postgresql(?!-)");
+    }
+
     /// needrestart evaluates the file as Perl, and skips a unit that matches an entry with the value 0.
     @ParameterizedTest
     @CsvSource({
@@ -65,6 +76,7 @@ class PackageFilesTest {
         String script = Files.readString(SOURCES.resolve("systemd/needrestart.conf"))
                 + "print $nrconf{override_rc}{$_} for grep { $ARGV[0] =~ /$_/ } keys %{$nrconf{override_rc}};";
 
-        assertThat(ExternalCommand.run(TIMEOUT, List.of("perl", "-e", script, unit))).isEqualTo(restart);
+        assertThat(ExternalCommand.run(TIMEOUT, List.of("perl", "-e", script, unit)))
+                .isEqualTo(restart);
     }
 }
