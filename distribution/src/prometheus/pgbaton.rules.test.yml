@@ -262,6 +262,24 @@ tests:
               runbook: 'docs/troubleshooting/expired-certificates.md'
       - {eval_time: 22m, alertname: PgbatonLoginsRefused}
 
+  - name: an overdue certificate alerts once for all services
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_certificate_remaining_ratio{instance="f1",holder="kafka-1:8745"}', values: '0.1x14 1x5'}
+      - {series: 'pgbaton_certificate_remaining_ratio{instance="m1",holder="kafka-1:8745"}', values: '0.1x14 1x5'}
+      - {series: 'pgbaton_certificate_remaining_ratio{instance="m1",holder="kafka-2:8745"}', values: '0.3x19'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: PgbatonCertificateExpiring}
+      - eval_time: 12m
+        alertname: PgbatonCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, holder: 'kafka-1:8745'}
+            exp_annotations:
+              summary: 'The certificate of kafka-1:8745 is overdue for renewal'
+              description: 'Kafka connections fail when it expires, and no cluster can fail over without them. Run "pgbaton doctor" on that host.'
+              runbook: 'docs/troubleshooting/expired-certificates.md'
+      - {eval_time: 17m, alertname: PgbatonCertificateExpiring}
+
   - name: unsafe topics alert once for all failover services
     interval: 1m
     input_series:

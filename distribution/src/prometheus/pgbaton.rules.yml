@@ -235,6 +235,16 @@ groups:
           description: 'Run "pgbaton service status" to see the last rejected record.'
           runbook: 'docs/troubleshooting/expired-certificates.md'
 
+      # Renewal starts with a third of the lifetime left, and is overdue with a ninth.
+      - alert: PgbatonCertificateExpiring
+        expr: min by (holder) (pgbaton_certificate_remaining_ratio < 1 / 9)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of {{ $labels.holder }} is overdue for renewal'
+          description: 'Kafka connections fail when it expires, and no cluster can fail over without them. Run "pgbaton doctor" on that host.'
+          runbook: 'docs/troubleshooting/expired-certificates.md'
+
       # A few failures are normal, for example when a token expires.
       - alert: PgbatonLoginsRefused
         expr: sum(increase(pgbaton_logins_refused_total[10m])) > 20

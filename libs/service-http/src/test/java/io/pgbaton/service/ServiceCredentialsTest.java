@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// in another protocol.
 class ServiceCredentialsTest {
 
-    private record TestSecurityConfig(
+    record TestSecurityConfig(
             Optional<Path> credentials,
             Optional<Path> authority,
             String signatures,

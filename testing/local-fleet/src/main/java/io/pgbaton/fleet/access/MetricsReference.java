@@ -24,8 +24,11 @@ public final class MetricsReference {
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
     private static final Pattern HISTOGRAM_SUFFIX = Pattern.compile("_(bucket|sum|count)$");
     /// Metrics that every service and agent exports. The reference lists them once.
-    private static final Set<String> COMMON_METRICS =
-            Set.of("pgbaton_build_info", "pgbaton_signatures_refused_total", "pgbaton_logins_refused_total");
+    private static final Set<String> COMMON_METRICS = Set.of(
+            "pgbaton_build_info",
+            "pgbaton_signatures_refused_total",
+            "pgbaton_logins_refused_total",
+            "pgbaton_certificate_remaining_ratio");
 
     private MetricsReference() {}
 
