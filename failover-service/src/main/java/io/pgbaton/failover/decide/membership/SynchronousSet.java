@@ -41,6 +41,9 @@ public final class SynchronousSet {
     private static final Duration INHERITED_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration RECONNECT_TIME = Duration.ofSeconds(2);
 
+    /// Patroni's default `loop_wait`, after which it replaces a standby that has disconnected.
+    private static final Duration DISCONNECTED_TIMEOUT = Duration.ofSeconds(10);
+
     private final Situation situation;
     private final DecisionBuilder draft;
     private final SynchronousRules.Rule rule;
@@ -213,8 +216,27 @@ public final class SynchronousSet {
 
     private boolean isEligible(ClusterView.Member member) {
         return mayConfirm(situation, member)
+                && !isDisconnected(member)
                 && (current.filter(set -> set.has(member.node())).isPresent()
                         || (isStreamingSteadily(member.node()) && isAttached(member)));
+    }
+
+    /// A silent standby stays electable for two leases, but cannot confirm a commit once its connection has ended.
+    private boolean isDisconnected(ClusterView.Member member) {
+        return situation
+                .of(situation.primary())
+                .lastHeartbeat()
+                .filter(last -> situation
+                                .evidence()
+                                .silence(member.node(), last.answeredAt())
+                                .compareTo(DISCONNECTED_TIMEOUT)
+                        >= 0)
+                .map(last -> last.heartbeat().server().replication())
+                .map(Heartbeat.Replication::attached)
+                .filter(attached -> attached.size() < MAX_REPORTED_STANDBYS)
+                .filter(attached -> attached.stream()
+                        .noneMatch(child -> isStream(child, member.profile().name())))
+                .isPresent();
     }
 
     /// Commits must never wait for a name that is ambiguous or that the primary does not list as attached.

@@ -129,6 +129,18 @@ class PolicyOperationTest {
     }
 
     @Test
+    void silentStandbyLeavesTheSetBeforeLongLeasesOnceItIsDisconnected() {
+        set(PolicySetting.preset("tolerant"));
+        setMinimumOfOne(3);
+        world.get(3).silent = true;
+        world.get(4).silent = true;
+        world.get(1).attached = List.of("n2:streaming", "n3:streaming");
+        world.run(Duration.ofSeconds(15));
+
+        assertThat(synchronousStandbys()).containsExactly(2, 3);
+    }
+
+    @Test
     void newPrimaryDoesNotWaitForLostStandbysAboveTheMinimum() {
         setMinimumOfOne(3);
         world.get(1).silent = true;
