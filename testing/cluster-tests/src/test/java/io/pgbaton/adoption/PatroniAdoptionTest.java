@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +40,7 @@ class PatroniAdoptionTest {
             "SELECT string_agg(slot_name, ',' ORDER BY slot_name) FROM pg_replication_slots WHERE NOT temporary";
     private static final String STREAMING =
             "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'pg-%'";
+    private static final String COMMIT = "SELECT pg_logical_emit_message(true, 'orders', '')";
 
     private final KafkaBroker broker = KafkaBroker.startIn(TestDirectories.temporary("kafka"));
     private final PatroniCluster patroni = new PatroniCluster();
@@ -76,6 +79,57 @@ class PatroniAdoptionTest {
             restartsForParameter();
         }
         withClients(Set.of("primary", "replica"), () -> handsBack(synchronous));
+    }
+
+    /// Patroni reduces `synchronous_node_count` to the available standbys, but in strict mode not below one.
+    @Test
+    void strictModeCommitsWhileOneOfTwoSynchronousStandbysIsDown() throws Exception {
+        pgbaton.startServices();
+        patroni.create(true);
+        patroni.patronictl("edit-config --force -s synchronous_node_count=2");
+        for (int node : NODES) {
+            eventually(() -> assertThat(patroni.directory.resolve("n" + node + "/patroni.dynamic.json"))
+                    .content()
+                    .contains("synchronous_node_count"));
+            succeeded(pgbaton.prepare(node));
+            pgbaton.setStateDirectory(node);
+        }
+        patroni.patronictl("pause --wait");
+        NODES.forEach(node -> guards.add(pgbaton.startAgent(node)));
+        NODES.forEach(patroni::stopPatroni);
+        // Patroni 4 leaves such a slot on every standby.
+        query(
+                patroni.port(2),
+                "SELECT count(pg_create_physical_replication_slot('pg_1', true)) WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'pg_1')");
+        succeeded(pgbaton.adopt(1, "--finish"));
+        assertThat(run("cluster policy show orders")).containsPattern("copy_member_slots +on");
+        int primary = patroni.port(1);
+        awaitValue(primary, "SHOW synchronous_standby_names", "ANY 2 (\"pg-2\", \"pg-3\")");
+
+        shutDown(3);
+        query(primary, COMMIT);
+
+        shutDown(2);
+        FutureTask<String> blocked = new FutureTask<>(
+                () -> query("jdbc:postgresql://127.0.0.1:" + primary + "/postgres?socketTimeout=180", COMMIT));
+        Thread.ofVirtual().start(blocked);
+        awaitValue(
+                primary,
+                "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%orders%'",
+                "1");
+
+        pgbaton.startAgent(3);
+        assertThat(blocked).succeedsWithin(TIMEOUT);
+        awaitValue(primary, "SHOW synchronous_standby_names", "ANY 1 (\"pg-3\")");
+        pgbaton.startAgent(2);
+        awaitValue(primary, "SHOW synchronous_standby_names", "ANY 2 (\"pg-2\", \"pg-3\")");
+    }
+
+    /// The guard leaves a server running that Patroni started, so its agent sends no heartbeat about the shutdown.
+    private void shutDown(int node) {
+        PatroniCluster.stop(guards.get(node - 1));
+        Signal.INT.sendTo(patroni.server(node).postmaster().orElseThrow());
+        eventually(() -> assertThat(patroni.server(node).all()).isEmpty());
     }
 
     /// Requires that no transaction through HAProxy fails during `work`.
