@@ -96,7 +96,13 @@ class PatroniPackagesTest {
             hosts.run(host, "systemctl enable --now pgbaton-agent");
             hosts.eventually(host, "journalctl -u pgbaton-agent | grep 'Waiting to listen on health_listen'");
         }
-        SERVERS.forEach(host -> hosts.run(host, "systemctl disable --now patroni; systemctl mask patroni"));
+        String dropIn = "/etc/systemd/system/patroni.service.d/10-pgbaton.conf";
+        for (String host : SERVERS) {
+            hosts.run(host, "systemctl disable --now patroni");
+            hosts.run(host, "printf '[Unit]\\nConditionPathExists=!/\\n' | install -Dm644 /dev/stdin " + dropIn);
+            hosts.run(host, "systemctl daemon-reload; systemctl start patroni");
+            hosts.run(host, "test $(systemctl is-active patroni) = inactive");
+        }
         hosts.run("db2", "umask 077; echo " + hosts.run("control", "pgbaton -q token create --role admin") + " >token");
         hosts.run(
                 "db2",
@@ -127,7 +133,7 @@ class PatroniPackagesTest {
             hosts.eventually(host, "test -s /var/lib/pgbaton/*/detached");
             hosts.run(
                     host,
-                    "systemctl unmask patroni; systemctl disable --now pgbaton-agent; systemctl enable --now patroni");
+                    "rm /etc/systemd/system/patroni.service.d/10-pgbaton.conf; systemctl daemon-reload; systemctl disable --now pgbaton-agent; systemctl enable --now patroni");
             hosts.eventually(host, "curl -f http://" + host + ":8008/read-only");
         }
         hosts.eventually("db1", PATRONICTL + "list | grep '" + order.getFirst() + ".*Leader'");
