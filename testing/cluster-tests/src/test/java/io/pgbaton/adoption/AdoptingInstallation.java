@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /// An unpacked distribution on the single host of a cluster. It runs two services and one agent per node.
 final class AdoptingInstallation implements AutoCloseable {
@@ -37,7 +38,8 @@ final class AdoptingInstallation implements AutoCloseable {
     private final Path home;
     private final int failover = FreePort.next();
     private final int monitor = FreePort.next();
-    private final List<Integer> agents = List.of(FreePort.next(), FreePort.next(), FreePort.next(), FreePort.next());
+    private final List<Integer> agents =
+            Stream.generate(FreePort::nextPair).limit(4).toList();
 
     AdoptingInstallation(Path directory, IntFunction<Path> sources, KafkaBroker broker) {
         this.directory = directory;

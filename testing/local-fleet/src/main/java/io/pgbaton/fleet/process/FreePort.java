@@ -42,6 +42,12 @@ public final class FreePort {
         throw new FleetException("No free port found between " + FIRST + " and " + LAST);
     }
 
+    /// Like [#next], and also reserves the following port, from which an agent derives `peer_listen`.
+    public static int nextPair() {
+        int port = next();
+        return Reservations.reserve(port + 1) && isFree(port + 1) ? port : nextPair();
+    }
+
     /// Returns a reserved `host:port` that refuses connections.
     public static String closedAddress() {
         return "127.0.0.1:" + next();
