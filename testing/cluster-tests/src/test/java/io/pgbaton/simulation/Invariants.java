@@ -257,7 +257,7 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         if (!now.term().equals(term) || !now.isPrimary(node) || !(now.phase() instanceof Phase.Promoting promoting)) {
             return LostCommits.Cause.REQUESTED;
         }
-        if (promoting.cause() == Reason.LOSS_ACCEPTED) {
+        if (promoting.cause() == Reason.LOSS_ACCEPTED || requests.acceptsLoss(promoting.switchover())) {
             return LostCommits.Cause.LOSS_ACCEPTED;
         }
         return requests.permitsLoss(promoting.switchover()) ? LostCommits.Cause.REQUESTED : LostCommits.Cause.AUTOMATIC;

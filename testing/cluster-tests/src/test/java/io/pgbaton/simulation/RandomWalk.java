@@ -14,6 +14,7 @@ import io.pgbaton.simulation.faults.ModeChanges;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.faults.PrimaryLoss;
+import io.pgbaton.simulation.faults.Standstill;
 import io.pgbaton.simulation.faults.SynchronousMinimum;
 import io.pgbaton.simulation.node.NodeDisk;
 import io.pgbaton.simulation.runtime.SeededRandom;
@@ -105,6 +106,7 @@ public final class RandomWalk {
             if (drill.isEmpty()) {
                 combineFeatures(cluster, faults, shape);
                 changeModes(cluster, faults);
+                standStill(cluster);
                 lowerMinimum(cluster, faults, shape);
             }
         } catch (Violation violation) {
@@ -245,6 +247,13 @@ public final class RandomWalk {
         cluster.run(Duration.ofSeconds(15));
         if (cluster.isHealthy()) {
             new PrimaryLoss(cluster, new ClusterFeatures(cluster, faults)).run();
+            recover(cluster);
+        }
+    }
+
+    private void standStill(SimulatedCluster cluster) {
+        if (cluster.isHealthy()) {
+            new Standstill(cluster).run();
             recover(cluster);
         }
     }

@@ -20,6 +20,11 @@ final class RequestedNodes {
         wishes.put(id, wish);
     }
 
+    /// An accepted loss also covers the next candidate, if the promotion of the first one fails.
+    boolean acceptsLoss(Phase.@Nullable Switchover request) {
+        return request != null && wishes.get(request.request()) instanceof Request.AcceptLoss;
+    }
+
     /// Whether the request overrides the lag limit. An ordinary switchover does not.
     boolean permitsLoss(Phase.@Nullable Switchover request) {
         Request.Wish wish = request == null ? null : wishes.get(request.request());

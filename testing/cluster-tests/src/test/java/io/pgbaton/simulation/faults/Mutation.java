@@ -218,6 +218,8 @@ public enum Mutation {
     SILENCE_PERMITS_START,
     /// R3: slots are released only if the server is running at the moment of the detach.
     SLOTS_RELEASED_ONCE,
+    /// F14: an obstacle that has changed is not reported again.
+    OBSTACLE_REPORTED_ONCE,
     /// R2: a rewind or clone waits for a frozen source, even after another node has replaced it.
     COPY_OUTLASTS_SOURCE,
     /// F5c: strict mode waits for the desired number of standbys, whatever its minimum.

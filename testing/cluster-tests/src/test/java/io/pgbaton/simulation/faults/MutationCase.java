@@ -135,6 +135,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.ATTACH_ASSUMED), Optional.of(Drill.CLUSTER_DETACHED), 10),
             new MutationCase(Set.of(Mutation.SILENCE_PERMITS_START), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.SLOTS_RELEASED_ONCE), Optional.empty(), 150),
+            new MutationCase(Set.of(Mutation.OBSTACLE_REPORTED_ONCE), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.COPY_OUTLASTS_SOURCE), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.MINIMUM_IGNORED), Optional.empty(), 50),
             new MutationCase(Set.of(Mutation.MINIMUM_NOT_KEPT), Optional.empty(), 50),
