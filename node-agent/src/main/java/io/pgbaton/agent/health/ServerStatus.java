@@ -24,6 +24,7 @@ public record ServerStatus(
     /// @param primaryConninfo the configured upstream, or an empty string
     /// @param state null if no receiver is running; `streaming` only after a message from the upstream
     /// @param lastMessageMillis the age of the last message from the upstream, by the server's clock
+    /// @param lagBytes the distance to the end of the upstream's WAL; null unless the receiver streams
     /// @param delayed whether replay is waiting for `recovery_min_apply_delay`. PostgreSQL then starts no receiver
     ///   and follows no other upstream until it has applied all local WAL.
     /// @param sender null if the agent lacks the privilege to see it

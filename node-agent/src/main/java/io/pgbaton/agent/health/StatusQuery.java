@@ -129,12 +129,13 @@ public final class StatusQuery {
             Heartbeat.Wal wal =
                     new Heartbeat.Wal(new Timeline(row.getLong(3)), lsn(row, 4), lsn(row, 5), lsn(row, 6), lsn(row, 7));
             Optional<String> settingsBelowPrimary = settingsBelowPrimary(row.getArray(18));
+            boolean streams = "streaming".equals(row.getString(9));
             ServerStatus.Receiver receiver = new ServerStatus.Receiver(
                     row.getString(8),
                     row.getString(9),
                     number(row, 10),
-                    number(row, 11),
-                    recovery ? lagMillis(number(row, 12)) : null,
+                    streams ? number(row, 11) : null,
+                    recovery ? lagMillis(number(row, 12), streams) : null,
                     row.getBoolean(13),
                     sender(row),
                     settingsBelowPrimary.orElse(row.getString(17)),
@@ -151,10 +152,14 @@ public final class StatusQuery {
     }
 
     /// Limits the age of the last replayed commit to the time since replay was last seen to be complete. On an idle
-    /// cluster, that commit can be hours old when the next WAL record arrives.
-    private @Nullable Long lagMillis(@Nullable Long commitAge) {
+    /// cluster, that commit can be hours old when the next WAL record arrives. The lag is unknown if nothing is
+    /// left to replay and the standby does not stream.
+    private @Nullable Long lagMillis(@Nullable Long commitAge, boolean streams) {
         long now = System.nanoTime();
         if (commitAge != null && commitAge == 0) {
+            if (!streams) {
+                return null;
+            }
             caughtUpAt = now;
         }
         if (caughtUpAt == null) {

@@ -37,6 +37,7 @@ public final class AgentHttp implements AutoCloseable {
     private final WebRoutes publicRoutes;
     private final WebRoutes peerRoutes;
     private final WebRoutes healthRoutes;
+    private final Thread lagSurvey;
     private boolean servesHealth;
     private final List<HttpListener> listeners = new ArrayList<>();
 
@@ -54,10 +55,12 @@ public final class AgentHttp implements AutoCloseable {
     public AgentHttp(AgentConfig config, Optional<FleetTls> tls, Sources sources) {
         this.local = config.local();
         this.tls = tls;
+        StandbyLag lag = new StandbyLag(sources);
+        this.lagSurvey = Thread.ofPlatform().daemon().name("lag").unstarted(lag);
         this.publicRoutes = new PublicRoutes(
-                sources, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
+                sources, lag, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
         this.peerRoutes = new PeerRoutes(config, sources);
-        this.healthRoutes = new PublicRoutes(sources, false, local.dialects());
+        this.healthRoutes = new PublicRoutes(sources, lag, false, local.dialects());
     }
 
     /// Serves `health_listen`. It waits while the port is in use, and so takes over from Patroni as soon as that exits.
@@ -104,6 +107,7 @@ public final class AgentHttp implements AutoCloseable {
                 local.http(),
                 false,
                 LegacyGrantRoutes.areAllowed(local) ? new LegacyGrantRoutes(publicRoutes, peerRoutes) : publicRoutes));
+        lagSurvey.start();
     }
 
     private HttpListener listener(
@@ -120,6 +124,7 @@ public final class AgentHttp implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        lagSurvey.interrupt();
         listeners.forEach(HttpListener::close);
         listeners.clear();
     }

@@ -104,10 +104,13 @@ final class Metrics {
                     "Standbys of this cluster that stream from this node",
                     standbys(status.view(), replication.attached()));
             if (replication.lagBytes() != null) {
-                gauge("lag_bytes", "WAL not yet replayed", replication.lagBytes());
+                gauge(
+                        "lag_bytes",
+                        "Bytes of the primary's WAL that the standby has not replayed; absent if unknown",
+                        replication.lagBytes());
             }
             if (replication.lagMillis() != null) {
-                seconds("lag_seconds", "Age of the last replayed commit", replication.lagMillis());
+                seconds("lag_seconds", "Age of the last replayed commit; absent if unknown", replication.lagMillis());
             }
         }
     }

@@ -24,11 +24,13 @@ final class PublicRoutes implements WebRoutes {
             "This endpoint requires a client certificate from the fleet CA with access to this cluster";
 
     private final AgentHttp.Sources sources;
+    private final StandbyLag lag;
     private final ReachabilityEndpoint reach;
     private final boolean open;
     private final Set<MetricDialect> dialects;
 
-    PublicRoutes(AgentHttp.Sources sources, boolean open, Set<MetricDialect> dialects) {
+    PublicRoutes(AgentHttp.Sources sources, StandbyLag lag, boolean open, Set<MetricDialect> dialects) {
+        this.lag = lag;
         this.sources = sources;
         this.reach = new ReachabilityEndpoint(sources.reachability());
         this.open = open;
@@ -45,7 +47,7 @@ final class PublicRoutes implements WebRoutes {
         if (!METHODS.contains(request.method())) {
             return WebResponse.text(405, "");
         }
-        AgentNodeStatus status = sources.nodeStatus().get();
+        AgentNodeStatus status = lag.status();
         boolean authorized = open
                 || request.caller()
                         .filter(identity -> canView(identity, status.heartbeat().cluster()))
