@@ -5,6 +5,7 @@ import io.pgbaton.agent.move.ServerContext;
 import io.pgbaton.agent.parameters.ParameterTrial;
 import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.PostgresPrograms;
+import io.pgbaton.agent.postgres.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +18,13 @@ import java.util.regex.Pattern;
 
 /// Has PostgreSQL itself load authentication and TLS files. It starts a postmaster in a private directory without a
 /// TCP port. That postmaster reads the files, and then exits because it has no WAL.
-public record AuthenticationTrial(ServerContext server) {
+public record AuthenticationTrial(ServerContext server, ServerSettings configured) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /// PostgreSQL 18 compares each `oauth` rule with this list of names. It loads no library for that.
+    private static final String VALIDATORS = "oauth_validator_libraries";
+
     private static final Object LOCK = new Object();
     private static final Pattern RULE_ERROR = Pattern.compile(
             "(?m)^LOG:  (?!.*cannot match)(.*)\n(?:HINT:.*\n)?CONTEXT:  (line \\d+) of configuration file \"(.*)\"");
@@ -40,6 +45,9 @@ public record AuthenticationTrial(ServerContext server) {
         Path scratch = server.state().path().resolve("authentication-trial");
         List<String> command = new ArrayList<>(List.of("postgres", "-D", scratch.toString()));
         settings.forEach((name, value) -> command.addAll(List.of("-c", name + "=" + value)));
+        if (!configured.next(VALIDATORS).isEmpty()) {
+            command.addAll(List.of("-c", VALIDATORS + "=" + configured.next(VALIDATORS)));
+        }
         synchronized (LOCK) {
             try {
                 ParameterTrial.createScratch(server.directory(), scratch);

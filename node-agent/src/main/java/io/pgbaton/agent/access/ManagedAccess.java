@@ -90,7 +90,7 @@ public record ManagedAccess(
         if (refusal.isPresent()) {
             return refusal;
         }
-        AuthenticationTrial trial = new AuthenticationTrial(server);
+        AuthenticationTrial trial = new AuthenticationTrial(server, settings);
         Optional<String> invalid =
                 trial.ofFiles(Map.of("hba_file", settings.next("hba_file"), "ident_file", settings.next("ident_file")));
         return invalid.isPresent()

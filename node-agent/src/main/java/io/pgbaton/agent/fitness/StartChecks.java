@@ -127,7 +127,7 @@ final class StartChecks {
                     .problemOfFiles()
                     .ifPresent(
                             why -> defects.add(cannotStart("configuration", why, "correct its configuration files")));
-            new AuthenticationTrial(server)
+            new AuthenticationTrial(server, settings)
                     .ofFiles(authentication(settings))
                     .ifPresent(why ->
                             defects.add(cannotStart("authentication_files", why, "correct that file or setting")));
