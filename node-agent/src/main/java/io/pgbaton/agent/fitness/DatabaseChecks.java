@@ -42,6 +42,15 @@ final class DatabaseChecks {
          ORDER BY 1
         """;
 
+    /// PostgreSQL loads the locale of a named collation at its first use, and reports its version without doing so.
+    private static final String USED_LOCALES = """
+        SELECT oid::pg_catalog.regcollation FROM pg_catalog.pg_collation
+         WHERE collprovider = 'c' AND has_schema_privilege(collnamespace, 'USAGE')
+           AND oid IN (SELECT refobjid FROM pg_catalog.pg_depend
+                        WHERE refclassid = 'pg_catalog.pg_collation'::pg_catalog.regclass AND deptype = 'n')
+         ORDER BY collname
+        """;
+
     static final String COLLATION_FIX =
             "use the same glibc and ICU versions on all nodes, or run REINDEX and refresh the collation versions after a forced switchover";
 
@@ -111,13 +120,8 @@ final class DatabaseChecks {
             return read(connection);
         } catch (SQLException e) {
             String state = SessionFailure.sqlState(e);
-            List<Defect> defects = state.equals("22023")
-                    ? List.of(Defect.of(
-                            "locale",
-                            Impact.CLIENTS,
-                            "cannot open database " + name + " (" + ServerContext.oneLine(e) + ")",
-                            "install the database's locale on this host and restart the server"))
-                    : List.of();
+            List<Defect> defects =
+                    mayLackLocale(e) ? List.of(missingLocale("cannot open database " + name, e)) : List.of();
             return new Visit(
                     System.nanoTime(),
                     state.startsWith("28") && (last == null || last.rejected()),
@@ -127,8 +131,33 @@ final class DatabaseChecks {
     }
 
     private static Visit read(Connection connection) throws SQLException {
-        return new Visit(
-                System.nanoTime(), false, Jdbc.column(connection, LIBRARIES), mismatches(connection, COLLATIONS));
+        List<Defect> defects = new ArrayList<>(mismatches(connection, COLLATIONS));
+        for (String collation : Jdbc.column(connection, USED_LOCALES)) {
+            try {
+                Jdbc.execute(connection, "SELECT 'a'::text < 'b'::text COLLATE " + collation);
+            } catch (SQLException e) {
+                if (!mayLackLocale(e)) {
+                    throw e;
+                }
+                defects.add(missingLocale(
+                        "cannot use collation " + collation + " in database " + connection.getCatalog(), e));
+            }
+        }
+        return new Visit(System.nanoTime(), false, Jdbc.column(connection, LIBRARIES), defects);
+    }
+
+    /// A database's missing locale has no SQLSTATE of its own (`CheckMyDatabase` in postinit.c), so clients receive
+    /// XX000. The message is no help, because it can be translated.
+    static boolean mayLackLocale(SQLException e) {
+        return SessionFailure.sqlState(e).matches("22023|XX000");
+    }
+
+    private static Defect missingLocale(String cause, SQLException e) {
+        return Defect.of(
+                "locale",
+                Impact.CLIENTS,
+                cause + " (" + ServerContext.oneLine(e) + ")",
+                "install the locale that the server log names, and restart the server");
     }
 
     private static List<Defect> mismatches(Connection connection, String sql) throws SQLException {

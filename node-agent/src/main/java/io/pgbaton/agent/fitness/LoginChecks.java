@@ -77,12 +77,12 @@ final class LoginChecks {
         try (Connection _ = server.postgres().connect(TIMEOUT)) {
             return List.of();
         } catch (SQLException e) {
-            return SessionFailure.isLockedOut(e)
+            return SessionFailure.isLockedOut(e) || DatabaseChecks.mayLackLocale(e)
                     ? List.of(Defect.of(
                             "agent_login",
                             Impact.RESTART,
                             "rejects new sessions of its agent (" + ServerContext.oneLine(e) + ")",
-                            "check pg_hba.conf, the role, its password and the passfile"))
+                            "check the server log, pg_hba.conf, the role, its password and the passfile"))
                     : List.of();
         }
     }
