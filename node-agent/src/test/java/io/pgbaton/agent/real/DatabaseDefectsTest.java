@@ -3,6 +3,7 @@ package io.pgbaton.agent.real;
 import static io.pgbaton.contracts.report.Defect.Impact.CLIENTS;
 import static io.pgbaton.contracts.report.Defect.Impact.RESTART;
 
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /// Databases that need something from the host. The tests edit the catalog, because both servers are on one host.
 @RealCluster
@@ -66,6 +68,23 @@ class DatabaseDefectsTest {
         inRegional("UPDATE pg_collation SET collcollate = 'xx_XX.UTF-8' WHERE collname = 'Names'");
 
         standby.awaitDefect("locale", CLIENTS, "\"Names\" in database regional");
+    }
+
+    static boolean recordsDatabaseCollationVersions() {
+        return PostgresBinaries.find().majorVersion() >= 15;
+    }
+
+    @Test
+    @EnabledIf("recordsDatabaseCollationVersions")
+    void otherVersionOfDefaultCollation() {
+        primary.server.execute("CREATE DATABASE sorted TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de'");
+        try {
+            primary.server.execute("UPDATE pg_database SET datcollversion = '1' WHERE datname = 'sorted'");
+
+            standby.awaitDefect("collation", CLIENTS, "the default collation of database sorted");
+        } finally {
+            primary.server.execute("DROP DATABASE sorted WITH (FORCE)");
+        }
     }
 
     private void inRegional(String sql) throws SQLException {
