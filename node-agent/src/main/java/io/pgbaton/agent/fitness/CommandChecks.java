@@ -99,8 +99,11 @@ record CommandChecks(ServerContext server, ServerSettings settings, InstalledFil
         }
         long now = System.currentTimeMillis();
         Path queue = server.directory().wal().resolve("archive_status");
-        long queued = Stream.ofNullable(queue.toFile().list())
-                .flatMap(Stream::of)
+        String[] files = queue.toFile().list();
+        if (files == null) {
+            throw new IllegalStateException("cannot list " + queue);
+        }
+        long queued = Stream.of(files)
                 .filter(name -> name.endsWith(".ready"))
                 .min(Comparator.naturalOrder())
                 .map(name -> queue.resolve(name).toFile().lastModified())

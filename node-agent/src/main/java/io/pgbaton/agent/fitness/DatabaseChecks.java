@@ -120,8 +120,17 @@ final class DatabaseChecks {
             return read(connection);
         } catch (SQLException e) {
             String state = SessionFailure.sqlState(e);
-            List<Defect> defects =
-                    mayLackLocale(e) ? List.of(missingLocale("cannot open database " + name, e)) : List.of();
+            List<Defect> defects = new ArrayList<>();
+            if (mayLackLocale(e)) {
+                defects.add(missingLocale("cannot open database " + name, e));
+            } else if (!SessionFailure.isLockedOut(e)) {
+                defects.add(FailedCheck.of("database " + name, ServerContext.oneLine(e)));
+                // A failed visit does not show that an earlier defect was repaired.
+                Stream.ofNullable(last)
+                        .flatMap(visit -> visit.defects().stream())
+                        .filter(defect -> !defect.isWarning())
+                        .forEach(defects::add);
+            }
             return new Visit(
                     System.nanoTime(),
                     state.startsWith("28") && (last == null || last.rejected()),

@@ -56,7 +56,8 @@ record InstalledFiles(ServerSettings settings, List<Path> searchPath, Optional<P
                 .anyMatch(file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }
 
-    /// A library counts as present if PostgreSQL's library directory is in an unknown place.
+    /// A library counts as present if PostgreSQL's library directory is in an unknown place, which [StartChecks]
+    /// reports.
     boolean hasLibrary(String name) {
         if (libraries.isEmpty() && !name.startsWith("/")) {
             return true;

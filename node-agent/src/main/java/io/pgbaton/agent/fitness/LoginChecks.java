@@ -83,7 +83,7 @@ final class LoginChecks {
                             Impact.RESTART,
                             "rejects new sessions of its agent (" + ServerContext.oneLine(e) + ")",
                             "check the server log, pg_hba.conf, the role, its password and the passfile"))
-                    : List.of();
+                    : List.of(FailedCheck.of("own login", ServerContext.oneLine(e)));
         }
     }
 

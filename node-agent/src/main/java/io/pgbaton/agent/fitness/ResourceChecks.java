@@ -46,8 +46,9 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
                             Impact.CLIENTS,
                             "cannot use the tablespace in " + location,
                             "mount its file system for PostgreSQL's user, or run `pgbaton node reinit`"));
+                } else {
+                    space("data_volume", location).ifPresent(defects::add);
                 }
-                space("data_volume", location).ifPresent(defects::add);
             }
         }
         return defects;
@@ -62,6 +63,10 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
     }
 
     static Optional<Defect> space(String check, Path directory, long free, long size) {
+        // java.io.File returns 0 for a volume that it cannot read.
+        if (size == 0) {
+            return Optional.of(FailedCheck.of("disk space", "the size of the volume of " + directory + " is unknown"));
+        }
         boolean full = free < Math.min(FULL_BYTES, size / 50);
         return free >= Math.min(LOW_BYTES, size / 10)
                 ? Optional.empty()

@@ -7,7 +7,6 @@ import io.pgbaton.agent.postgres.KeptSession;
 import io.pgbaton.agent.postgres.ServerSettings;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.report.Defect;
-import io.pgbaton.contracts.report.Defect.Impact;
 import io.pgbaton.contracts.report.Fitness;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -128,11 +127,7 @@ final class ServerInspector {
         try {
             results.put(subject, checks.run());
         } catch (SQLException | IOException | RuntimeException e) {
-            unknown.add(Defect.of(
-                    "unknown",
-                    Impact.WARNING,
-                    "could not check its " + subject + " (" + ServerContext.oneLine(e) + ")",
-                    "remove that cause"));
+            unknown.add(FailedCheck.of(subject, ServerContext.oneLine(e)));
         }
     }
 }

@@ -60,6 +60,9 @@ final class StartChecks {
                         "reinstall PostgreSQL, or correct pg_bindir"));
             }
         }
+        if (installed.libraries().isEmpty()) {
+            defects.add(FailedCheck.of("libraries", "found no library directory next to the directory of postgres"));
+        }
         for (String name : List.of("shared_preload_libraries", "session_preload_libraries")) {
             ServerSettings.elements(settings.next(name)).stream()
                     .filter(library -> !installed.hasLibrary(library))

@@ -14,6 +14,7 @@ class ResourceChecksTest {
     @ParameterizedTest
     @CsvSource({
         "100, 200,",
+        "0, 0, WARNING",
         "15, 200, WARNING",
         "3, 200, CLIENTS",
         "2000, 500000,",

@@ -2,6 +2,7 @@ package io.pgbaton.agent.real;
 
 import static io.pgbaton.contracts.report.Defect.Impact.CLIENTS;
 import static io.pgbaton.contracts.report.Defect.Impact.RESTART;
+import static io.pgbaton.contracts.report.Defect.Impact.WARNING;
 
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.sql.Connection;
@@ -84,6 +85,28 @@ class DatabaseDefectsTest {
             standby.awaitDefect("collation", CLIENTS, "the default collation of database sorted");
         } finally {
             primary.server.execute("DROP DATABASE sorted WITH (FORCE)");
+        }
+    }
+
+    @Test
+    void failedVisitIsUnknownAndKeepsEarlierDefect() throws SQLException {
+        inRegional("CREATE COLLATION names (locale = 'C.UTF-8'); CREATE TABLE item (name text COLLATE names);"
+                + " UPDATE pg_collation SET collcollate = 'xx_XX.UTF-8' WHERE collname = 'names'");
+        standby.awaitDefect("locale", CLIENTS, "names in database regional");
+
+        primary.server.execute("ALTER DATABASE regional SET session_preload_libraries = 'absent'");
+
+        standby.awaitDefect("unknown", WARNING, "could not check its database regional");
+        standby.awaitDefect("locale", CLIENTS, "names in database regional");
+    }
+
+    @Test
+    void failedLoginOfAgentIsUnknown() throws SQLException {
+        inRegional("ALTER DATABASE postgres SET session_preload_libraries = 'absent'");
+        try {
+            standby.awaitDefect("unknown", WARNING, "could not check its own login");
+        } finally {
+            inRegional("ALTER DATABASE postgres RESET ALL");
         }
     }
 

@@ -3,6 +3,7 @@ package io.pgbaton.agent.real;
 import static io.pgbaton.contracts.report.Defect.Impact.CLIENTS;
 import static io.pgbaton.contracts.report.Defect.Impact.DUTIES;
 import static io.pgbaton.contracts.report.Defect.Impact.RESTART;
+import static io.pgbaton.contracts.report.Defect.Impact.WARNING;
 
 import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.report.Defect;
@@ -14,6 +15,7 @@ import io.pgbaton.fleet.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +172,42 @@ class StandbyDefectsTest {
     void missingArchiveLibrary() throws Exception {
         try (var _ = append(standby, SETTINGS, "archive_command = ''\narchive_library = 'absent'")) {
             inspection.awaitDefect("archive_library", DUTIES, "lacks the library absent");
+        }
+    }
+
+    /// A packaged `postgres` finds its libraries wherever it is copied to.
+    static boolean isPackaged() {
+        return PostgresBinaries.find().directory().startsWith("/usr");
+    }
+
+    @Test
+    @EnabledIf("isPackaged")
+    void unknownLibraryDirectory() throws IOException {
+        Path installed = standby.server.binaries().directory();
+        List<String> names = List.of("pg_ctl", "postgres");
+        for (String name : names) {
+            Files.copy(installed.resolve(name), programs.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+        }
+        try {
+            restartStandby();
+
+            inspection.awaitDefect("unknown", WARNING, "could not check its libraries");
+        } finally {
+            for (String name : names) {
+                Files.delete(programs.resolve(name));
+                Files.createSymbolicLink(programs.resolve(name), installed.resolve(name));
+            }
+            restartStandby();
+        }
+    }
+
+    @Test
+    void unreadableArchiveQueue() {
+        shell(primary, "chmod u-r pg_wal/archive_status");
+        try {
+            new Inspection(cluster, primary).awaitDefect("unknown", WARNING, "could not check its archiver");
+        } finally {
+            shell(primary, "chmod u+r pg_wal/archive_status");
         }
     }
 
