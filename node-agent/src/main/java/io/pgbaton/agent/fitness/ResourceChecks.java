@@ -1,12 +1,14 @@
 package io.pgbaton.agent.fitness;
 
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.ConfigurationFiles;
 import io.pgbaton.agent.postgres.ServerSettings;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
 import io.pgbaton.credentials.LiveCredentials;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks the resources that run out: disk space and the validity of certificates.
@@ -26,6 +31,8 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
     private static final long LOW_BYTES = 1L << 30;
     private static final long FULL_BYTES = 64L << 20;
     private static final Duration NOTICE_PERIOD = Duration.ofDays(21);
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
     List<Defect> ofStorage() throws IOException {
         List<Defect> defects = new ArrayList<>();
@@ -77,7 +84,7 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
                         "free some space, starting with the server log, or enlarge the volume"));
     }
 
-    List<Defect> ofCertificates(Instant now) {
+    List<Defect> ofCertificates(Instant now) throws IOException {
         List<Defect> defects = new ArrayList<>();
         server.config()
                 .local()
@@ -110,14 +117,23 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
         return defects;
     }
 
-    /// [StartChecks] reports a file that PostgreSQL cannot read.
-    private List<X509Certificate> serverChain() {
-        try (InputStream in = Files.newInputStream(settings.path("ssl_cert_file"))) {
-            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+    /// The file may also contain the private key, which Java's parser rejects. [StartChecks] reports a file that
+    /// PostgreSQL cannot read.
+    private List<X509Certificate> serverChain() throws IOException {
+        Path file = settings.path("ssl_cert_file");
+        String certificates = CERTIFICATE
+                .matcher(ConfigurationFiles.text(file))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
+        try {
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.US_ASCII)))
+                    .stream()
                     .map(X509Certificate.class::cast)
                     .toList();
-        } catch (IOException | CertificateException _) {
-            return List.of();
+        } catch (CertificateException e) {
+            throw new IOException("cannot parse " + file + ": " + e.getMessage(), e);
         }
     }
 

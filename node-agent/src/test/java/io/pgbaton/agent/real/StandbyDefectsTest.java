@@ -9,6 +9,7 @@ import io.pgbaton.agent.tls.FleetCertificates;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.credentials.CredentialsDirectory;
+import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.process.Signal;
@@ -150,6 +151,16 @@ class StandbyDefectsTest {
     }
 
     @Test
+    void expiredServerCertificateInOneFileWithItsKey() throws Exception {
+        try (var _ = append(standby, SETTINGS, "ssl_cert_file = 'old.pem'\nssl_key_file = 'old.pem'")) {
+            createExpiredCertificate();
+            shell(standby, "umask 077; cat old.key old.crt > old.pem");
+
+            inspection.awaitDefect("server_certificate", CLIENTS, "old.pem that expired at");
+        }
+    }
+
+    @Test
     void missingOutputPlugin() throws Exception {
         Path libraries = primary.createDirectory("lib");
         String libdir = primary.server.query("SELECT setting FROM pg_config WHERE name = 'PKGLIBDIR'");
@@ -212,7 +223,7 @@ class StandbyDefectsTest {
     }
 
     private void createExpiredCertificate() {
-        Path directory = standby.createDirectory("ca");
+        Path directory = standby.createDirectory(UniqueName.startingWith("ca"));
         CredentialsDirectory expired = FleetCertificates.in(directory, "prod").node("orders", 2, Duration.ofHours(-1));
         standby.server.user().own(directory);
         shell(standby, "cp " + expired.certificate() + " old.crt; cp " + expired.key() + " old.key");
