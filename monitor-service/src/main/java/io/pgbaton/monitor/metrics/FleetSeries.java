@@ -170,8 +170,9 @@ final class FleetSeries {
                     List<String> labelValues = List.of(last.cluster().name(), profile.name());
                     boolean isPresent = ageMillis < NODE_GONE_MILLIS;
                     compatibleFamilies.forEach((metric, family) -> {
-                        if (isPresent || metric == FamiliarMetric.PATRONI_DCS_LAST_SEEN) {
-                            family.addMetric(labelValues, metric.of(measured));
+                        double value = metric.of(measured);
+                        if (!Double.isNaN(value) && (isPresent || metric == FamiliarMetric.PATRONI_DCS_LAST_SEEN)) {
+                            family.addMetric(labelValues, value);
                         }
                     });
                 }));

@@ -8,6 +8,7 @@ import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.metric.MetricDialect;
 import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.monitor.diagnose.StatusReport;
 import io.pgbaton.monitor.fixture.Node;
 import io.pgbaton.monitor.fixture.Views;
@@ -155,6 +156,19 @@ class FleetSeriesTest {
         assertThat(series(ALL, picture.at(RECEIVED_AT.plusSeconds(60))))
                 .doesNotContainKeys("pg_uporders,n1", "patroni_primaryorders,n1", "patroni_postgres_runningorders,n1")
                 .containsEntry("patroni_dcs_last_seenorders,n1", (double) RECEIVED_AT.getEpochSecond());
+    }
+
+    @Test
+    void omitsCompatibleLagOfStoppedStandby() {
+        FleetPicture picture = new FleetPicture(FindingThresholds.DEFAULTS);
+        picture.apply(Views.steady("orders", 1, 2));
+        picture.apply(Node.of("orders", 1).primary(1, 9_000), RECEIVED_AT);
+        picture.apply(Node.of("orders", 2).withState(1, ServerState.STOPPED), RECEIVED_AT);
+
+        assertThat(series(ALL, picture.at(RECEIVED_AT)))
+                .containsEntry("pg_replication_lag_secondsorders,n1", 0.0)
+                .containsEntry("pg_uporders,n2", 0.0)
+                .doesNotContainKey("pg_replication_lag_secondsorders,n2");
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Renders the agent's metrics in the Prometheus text format. The agent has too few metrics to justify the memory
 /// of a registry.
@@ -40,7 +39,10 @@ final class Metrics {
         metrics.server(status);
         metrics.terms(heartbeat.standing());
         metrics.lease(status.lease());
-        metrics.slots(status.slots());
+        // The agent cannot list the slots of a server that it cannot query.
+        if (heartbeat.server().replication() != null) {
+            metrics.slots(status.slots());
+        }
         metrics.kafka(kafka);
         Runtime runtime = Runtime.getRuntime();
         metrics.gauge("heap_used_bytes", "Heap memory used by the agent", runtime.totalMemory() - runtime.freeMemory());
@@ -57,12 +59,10 @@ final class Metrics {
     }
 
     /// Counts only cluster members, because backups and subscribers also use WAL senders.
-    private static long standbys(@Nullable ClusterView view, List<String> attached) {
-        return view == null
-                ? 0
-                : view.members().stream()
-                        .filter(member -> attached.contains(member.profile().name() + ":streaming"))
-                        .count();
+    private static long standbys(ClusterView view, List<String> attached) {
+        return view.members().stream()
+                .filter(member -> attached.contains(member.profile().name() + ":streaming"))
+                .count();
     }
 
     /// Exports one series per label, to be joined on `cluster`. Adding the labels to every series would create new
@@ -99,10 +99,12 @@ final class Metrics {
         }
         Heartbeat.Replication replication = server.replication();
         if (replication != null) {
-            gauge(
-                    "attached_standbys",
-                    "Standbys of this cluster that stream from this node",
-                    standbys(status.view(), replication.attached()));
+            if (status.view() != null) {
+                gauge(
+                        "attached_standbys",
+                        "Standbys of this cluster that stream from this node",
+                        standbys(status.view(), replication.attached()));
+            }
             if (replication.lagBytes() != null) {
                 gauge(
                         "lag_bytes",
@@ -179,6 +181,10 @@ final class Metrics {
                 status.described(),
                 Instant.now());
         for (FamiliarMetric metric : FamiliarMetric.of(dialects)) {
+            double value = metric.of(node);
+            if (Double.isNaN(value)) {
+                continue;
+            }
             text.append(String.format(
                     Locale.ROOT,
                     "# HELP %1$s %2$s%n# TYPE %1$s gauge%n%1$s{scope=\"%3$s\",name=\"%4$s\"} %5$s%n",
@@ -186,7 +192,7 @@ final class Metrics {
                     metric.meaning(),
                     heartbeat.cluster(),
                     quoted(node.profile().name()),
-                    metric.of(node)));
+                    value));
         }
     }
 

@@ -96,6 +96,37 @@ class MetricsTest {
     }
 
     @Test
+    void omitsValuesThatAreUnknown() {
+        Heartbeat.Server rejectsAgent = new Heartbeat.Server(ServerState.RUNNING, Role.STANDBY, null, null, null);
+
+        assertThat(metricsWithoutView(rejectsAgent))
+                .contains("\npg_up{")
+                .doesNotContain("pg_replication_lag", "patroni_xlog_replayed_timestamp", "_slot", "agent_lag");
+        assertThat(metricsWithoutView(page().heartbeat().server()))
+                .contains("pg_replication_lag", "_slot")
+                .doesNotContain("attached_standbys");
+    }
+
+    private static String metricsWithoutView(Heartbeat.Server server) {
+        AgentNodeStatus base = page();
+        Heartbeat beat = base.heartbeat();
+        return Metrics.of(
+                new AgentNodeStatus(
+                        base.described(),
+                        new Heartbeat(ORDERS, SECOND, beat.beat(), beat.standing(), server),
+                        base.lease(),
+                        null,
+                        0,
+                        Map.of(),
+                        List.of(),
+                        Map.of(),
+                        null,
+                        RoutingState.NONE),
+                new AgentKafka.Statistics(100, 5, 0, 0, 0, 0, Map.of()),
+                EnumSet.allOf(MetricDialect.class));
+    }
+
+    @Test
     void exportsPatroniMetricNames() {
         assertThat(metrics(Set.of(MetricDialect.PATRONI)))
                 .contains(

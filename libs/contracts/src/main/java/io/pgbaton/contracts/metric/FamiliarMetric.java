@@ -132,7 +132,13 @@ public enum FamiliarMetric {
     }
 
     private static double lag(MeasuredNode node) {
-        return node.replication().map(Heartbeat.Replication::lagMillis).orElse(0L) / 1_000.0;
+        if (node.isRunning() && !node.isStandby()) {
+            return 0;
+        }
+        return node.replication()
+                .map(Heartbeat.Replication::lagMillis)
+                .map(millis -> millis / 1_000.0)
+                .orElse(Double.NaN);
     }
 
     public MetricDialect dialect() {
@@ -147,6 +153,7 @@ public enum FamiliarMetric {
         return meaning;
     }
 
+    /// Returns NaN if the value is unknown. No sample is exported then.
     public double of(MeasuredNode node) {
         return value.applyAsDouble(node);
     }
