@@ -263,9 +263,13 @@ public final class ClusterSnapshot {
         if (replayed.isEmpty()) {
             return OptionalLong.empty();
         }
-        return primaryWritten()
-                .map(written -> OptionalLong.of(written.bytesAheadOf(replayed.get())))
-                .orElseGet(() -> reportedLag(node));
+        Optional<Long> behind = primaryWritten().map(written -> written.bytesAheadOf(replayed.get()));
+        OptionalLong reported = reportedLag(node);
+        // The server of a silent agent may have written more, so its last position gives only a lower bound.
+        boolean current = view().primary().filter(this::isReporting).isPresent();
+        return behind.filter(bytes -> current || bytes > reported.orElse(0))
+                .map(OptionalLong::of)
+                .orElse(reported);
     }
 
     private OptionalLong reportedLag(NodeId node) {

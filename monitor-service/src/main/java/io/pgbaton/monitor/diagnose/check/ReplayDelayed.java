@@ -3,11 +3,13 @@ package io.pgbaton.monitor.diagnose.check;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.Quantity;
 import io.pgbaton.monitor.fleet.ReplayState;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds a standby whose replay delay exceeds its configured `recovery_min_apply_delay` by more than the threshold.
 public final class ReplayDelayed implements VitalsCheck {
@@ -23,6 +25,17 @@ public final class ReplayDelayed implements VitalsCheck {
     @Override
     public FindingKind kind() {
         return KIND;
+    }
+
+    @Override
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return node != null
+                && VitalsCheck.super.canEvaluate(now, node)
+                && (now.role(node) != Role.STANDBY
+                        || now.node(node)
+                                .replication()
+                                .map(Heartbeat.Replication::lagMillis)
+                                .isPresent());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.Quantity;
 import io.pgbaton.monitor.fleet.SizeText;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds a standby whose replication lag exceeds what an automatic failover accepts.
 public final class StandbyLagging implements ClusterCheck {
@@ -43,6 +44,15 @@ public final class StandbyLagging implements ClusterCheck {
                     case DELAYED -> receiveLag(now, node);
                     case PAUSED, RESTORING, RESTORED -> Stream.empty();
                 });
+    }
+
+    @Override
+    public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
+        return node != null
+                && now.isReporting(node)
+                && (now.role(node) != Role.STANDBY
+                        || (now.node(node).serves(Role.STANDBY)
+                                && now.lagBytes(node).isPresent()));
     }
 
     private static Stream<ClusterFinding> replayLag(ClusterSnapshot now, NodeId node) {
