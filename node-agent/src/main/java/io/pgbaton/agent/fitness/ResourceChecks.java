@@ -77,11 +77,12 @@ record ResourceChecks(ServerContext server, ServerSettings settings) {
         boolean full = free < Math.min(FULL_BYTES, size / 50);
         return free >= Math.min(LOW_BYTES, size / 10)
                 ? Optional.empty()
-                : Optional.of(Defect.of(
-                        check,
-                        full ? Impact.CLIENTS : Impact.WARNING,
-                        "has " + (full ? "almost no" : "little") + " disk space left for " + directory,
-                        "free some space, starting with the server log, or enlarge the volume"));
+                : Optional.of(
+                        Defect.of(
+                                check,
+                                full ? Impact.CLIENTS : Impact.WARNING,
+                                "has " + (full ? "almost no" : "little") + " disk space left for " + directory,
+                                "check whether a replication slot or a failing archive_command retains WAL, and the size of the server log, or enlarge the volume"));
     }
 
     List<Defect> ofCertificates(Instant now) throws IOException {
