@@ -150,6 +150,25 @@ tests:
               runbook: 'docs/troubleshooting/no-failover.md'
       - {eval_time: 2m, alertname: PgbatonClustersWithoutPrimary}
 
+  - name: a cluster that has a primary but cannot fail over
+    interval: 1m
+    input_series:
+      - {series: 'pgbaton_failover_clusters', values: '2x10'}
+      - {series: 'pgbaton_cluster_obstacle{cluster="orders",reason="LAG_ABOVE_LIMIT"}', values: '1x10'}
+      - {series: 'pgbaton_cluster_writers{cluster="orders"}', values: '1x10'}
+      - {series: 'pgbaton_cluster_obstacle{cluster="billing",reason="LAG_ABOVE_LIMIT"}', values: '1x10'}
+      - {series: 'pgbaton_cluster_writers{cluster="billing"}', values: '0x10'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: PgbatonCannotFailOver}
+      - eval_time: 6m
+        alertname: PgbatonCannotFailOver
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: orders, reason: LAG_ABOVE_LIMIT}
+            exp_annotations:
+              summary: 'Cluster orders cannot fail over (LAG_ABOVE_LIMIT)'
+              description: 'Run "pgbaton cluster show orders" to see the obstacle and the next step.'
+              runbook: 'docs/troubleshooting/no-failover.md'
+
   - name: the fleet-wide alert does not fire with per-cluster series
     interval: 30s
     input_series:

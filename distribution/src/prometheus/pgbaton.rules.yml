@@ -46,6 +46,19 @@ groups:
           description: 'Run "pgbaton fleet show" to list the affected clusters.'
           runbook: 'docs/troubleshooting/no-failover.md'
 
+      # The other reasons have a finding or a fleet-wide alert, or are an operator's choice.
+      - alert: PgbatonCannotFailOver
+        expr: >-
+          max by (cluster, reason) (pgbaton_cluster_obstacle{reason=~"LAG_ABOVE_LIMIT|SYNCHRONOUS_QUORUM_MISSING|FAILOVER_SERVICE_UNAVAILABLE"})
+          unless on (cluster) max by (cluster) (pgbaton_cluster_writers) == 0
+          unless on () ALERTS{alertname=~"PgbatonFailoverServiceDown|PgbatonNobodyDecides|PgbatonKafkaUnreachable"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Cluster {{ $labels.cluster }} cannot fail over ({{ $labels.reason }})'
+          description: 'Run "pgbaton cluster show {{ $labels.cluster }}" to see the obstacle and the next step.'
+          runbook: 'docs/troubleshooting/no-failover.md'
+
       - alert: PgbatonFailover
         expr: max by (cluster) (increase(pgbaton_failovers_total[10m])) > 0 unless on () pgbaton:notifier_alerting
         labels: {severity: warning}

@@ -5,6 +5,8 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.metric.FamiliarMetric;
 import io.pgbaton.contracts.metric.MeasuredNode;
 import io.pgbaton.contracts.metric.MetricDialect;
+import io.pgbaton.monitor.diagnose.CurrentObstacle;
+import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.fleet.MonitoredNode;
 import io.prometheus.client.Collector.MetricFamilySamples;
@@ -38,6 +40,10 @@ final class FleetSeries {
             "1 if nodes are silent, and all of them were shut down cleanly in the last ten minutes",
             List.of("cluster"));
 
+    private final GaugeMetricFamily obstacles = new GaugeMetricFamily(
+            "pgbaton_cluster_obstacle",
+            "1 for the reason code of the cluster's current obstacle, which prevents a failover or has left it without a primary",
+            List.of("cluster", "reason"));
     private final CounterMetricFamily failovers = new CounterMetricFamily(
             "pgbaton_failovers", "Failovers of the cluster since the monitor started", List.of("cluster"));
     private final GaugeMetricFamily labels = new GaugeMetricFamily(
@@ -84,7 +90,7 @@ final class FleetSeries {
         }
         List<MetricFamilySamples> all = new ArrayList<>(totals.families());
         if (detail.clusters()) {
-            all.addAll(List.of(writers, rebooting, failovers, labels));
+            all.addAll(List.of(writers, rebooting, obstacles, failovers, labels));
         }
         if (detail.nodes()) {
             all.addAll(List.of(lag, age, pendingRestart));
@@ -139,6 +145,10 @@ final class FleetSeries {
         ClusterId id = cluster.state().cluster();
 
         failovers.addMetric(List.of(id.name()), failoverCounts.getOrDefault(id, 0L));
+        new CurrentObstacle(cluster, FailoverParameters.DEFAULTS)
+                .find()
+                .ifPresent(obstacle ->
+                        obstacles.addMetric(List.of(id.name(), obstacle.reason().name()), 1));
         cluster.view().labels().forEach((label, value) -> labels.addMetric(List.of(id.name(), label, value), 1));
     }
 

@@ -45,6 +45,7 @@ class ScrapedMonitorTest extends MonitorApiTestBase {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(metrics())
                         .contains(
+                                "pgbaton_cluster_obstacle{",
                                 "pgbaton_findings_open{",
                                 "pgbaton_node_lag_bytes{",
                                 "pgbaton_node_pending_restart{",
