@@ -151,6 +151,14 @@ class NodeCheckTest {
     }
 
     @Test
+    void lagBehindAStaleUpstreamIsUnknown() {
+        ClusterStatus cluster = ClusterFixtures.orders(
+                ClusterStatus.Health.OK, List.of(), ClusterFixtures.standby(3, "  running", 1L << 30, 0L));
+
+        assertThat(check(cluster, "--node-id", "3", "--replication-lag").out()).startsWith("UNKNOWN");
+    }
+
+    @Test
     void printsCsvAndJson() {
         Run csv = check(ClusterFixtures.ordersWithALostStandby(), "--node-id", "3", "--csv");
         assertThat(csv.out()).contains("\"Server role\",\"OK\",\"node is standby\"\n");

@@ -22,11 +22,18 @@ public record NodeChecks(
         ClusterStatus cluster, NodeStatus node, Optional<AgentClient.Node> agent, Thresholds thresholds) {
 
     private static final String SLOT = "repmgr_slot_";
+    private static final long MAX_BYTES_IN_FLIGHT = 64L << 20;
 
     public CheckResult run(Check check) {
         boolean fromAgent = check == Check.ARCHIVE_READY || check == Check.SLOTS;
         if (!fromAgent && StatusCodes.state(node) == NodeStatus.State.UNKNOWN) {
             return CheckResult.unknown("the monitor has no current data from Kafka");
+        }
+        if ((check == Check.SLOTS || check == Check.MISSING_SLOTS)
+                && node.role() != Role.WITNESS
+                && agent.filter(report -> report.heartbeat().server().state() != ServerState.RUNNING)
+                        .isPresent()) {
+            return CheckResult.unknown("PostgreSQL is not running");
         }
         return switch (check) {
             case ROLE -> role();
@@ -69,6 +76,10 @@ public record NodeChecks(
         Long bytes = position == null ? null : position.lagBytes();
         if (millis == null && (bytes == null || bytes > 0)) {
             return CheckResult.unknown("the node does not report its lag");
+        }
+        if (millis != null && millis == 0 && bytes != null && bytes > MAX_BYTES_IN_FLIGHT) {
+            return CheckResult.unknown("the node has replayed all WAL from its upstream, but is " + Amounts.bytes(bytes)
+                    + " behind the primary");
         }
         long seconds = millis == null ? 0 : millis / 1_000;
         String details = seconds + " seconds" + (bytes == null ? "" : ", " + Amounts.bytes(bytes));
