@@ -47,7 +47,7 @@ record ObstacleReport(Situation situation, DecisionBuilder draft) {
                 || (!situation.isMarked(reported) && situation.isMarked(seen) && situation.isDue(seen, SETTLE_TIME))) {
             if (first) {
                 draft.mark(REFUSED);
- draft.mark(Milestone.of(Milestone.Kind.OUTAGE_REPORTED));
+                draft.mark(Milestone.of(Milestone.Kind.OUTAGE_REPORTED));
             }
             clearAllBut(reported);
             draft.mark(reported);

@@ -38,7 +38,7 @@ public final class ElectionCommands {
         draft.phase(freezing, new DecisionBuilder.Justification(freezing.cause(), explanation));
         if (situation.view().phase() instanceof Phase.Steady || situation.view().phase() instanceof Phase.Stopping) {
             draft.clear(Milestone.of(Milestone.Kind.START_REPORTED));
- draft.clear(Milestone.of(Milestone.Kind.OUTAGE_REPORTED));
+            draft.clear(Milestone.of(Milestone.Kind.OUTAGE_REPORTED));
             situation
                     .of(situation.primary())
                     .lastHeartbeat()

@@ -1,6 +1,5 @@
 package io.pgbaton.failover.decide.election;
 
-import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -13,6 +12,7 @@ import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
 import io.pgbaton.failover.decide.state.EventDraft;
+import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.decide.state.SwitchoverEvents;
 import java.util.HashMap;

@@ -37,8 +37,8 @@ public record Milestone(Kind kind, @Nullable NodeId node, String value) {
         FOLLOW_SENT(false),
         REJOIN_SENT(false),
         START_REPORTED(true),
- /// An obstacle was reported since the election opened.
- OUTAGE_REPORTED(true),
+        /// An obstacle was reported since the election opened.
+        OUTAGE_REPORTED(true),
         /// A lost primary was chosen again for being alone on its timeline.
         ALONE_CHOSEN(true),
         /// The promotion of a node failed, and no primary has been promoted since.
