@@ -66,7 +66,7 @@ public enum Reason {
     VALIDATION_REFUSED("failover_validation_command rejected the candidate, or its agent is unable to promote it"),
     LEASE_TERMS_CHANGED("the voters or limits of the primary's lease changed, or the primary acknowledged them"),
     GRACE_PERIOD("too few voters have responded, so the primary may hold its lease until the grace period expires"),
-    PRIMARY_MAY_BE_RUNNING("the unreachable primary needed no grant from a standby, so it may still accept writes"),
+    PRIMARY_MAY_BE_RUNNING("the unreachable primary may still hold its lease and accept writes"),
     LAG_UNKNOWN("the primary's last WAL position is unknown, so the lag of the standbys cannot be checked"),
     VIEW_RESTORED("the decision log was lost, and the view was restored from a stored copy"),
     VIEW_UNCONFIRMED("the decision log was lost, and an unreachable node may hold a newer view"),

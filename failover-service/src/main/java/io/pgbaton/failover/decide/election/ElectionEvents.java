@@ -120,8 +120,13 @@ public final class ElectionEvents {
             refuse(reason, situation.primaryName() + " is unreachable");
             return;
         }
-        // The end of the grace period helps only if a node can then be chosen.
+        // The grace period helps only if it has started, and if a node can be chosen at its end.
         if (reportFailedRequest()) {
+            return;
+        }
+        LeaseExtension extension = new LeaseExtension(situation);
+        if (!extension.haveFullRenewalsEnded()) {
+            refuse(Reason.PRIMARY_MAY_BE_RUNNING, "none of its electable standbys has promised");
             return;
         }
         if (answers.all().stream().noneMatch(node -> situation.isReporting(node.node()))) {
@@ -133,9 +138,7 @@ public final class ElectionEvents {
                 .best();
         if (afterward.chosen().isPresent()
                 || (freezing.switchover() != null && freezing.switchover().to() != null)) {
-            refuse(
-                    reason,
-                    "it ends within " + new LeaseExtension(situation).grace().toSeconds() + " s");
+            refuse(reason, "it ends within " + extension.grace().toSeconds() + " s");
         } else {
             refuse(afterward);
         }
