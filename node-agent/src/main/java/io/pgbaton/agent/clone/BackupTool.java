@@ -23,7 +23,7 @@ public sealed interface BackupTool permits PgBackRest, Barman {
     Optional<List<String>> verifyCommandLine(Backup backup);
 
     /// Returns the command that restores a backup into an empty directory as a standby. Without `createLinks`, it
-    /// writes only there and to the tablespaces, whatever the tool's configuration says about symbolic links.
+    /// writes only there and to the tablespaces, regardless of the link options in the tool's configuration.
     List<String> restoreCommandLine(Backup backup, Path into, Map<Path, Path> tablespaces, boolean createLinks);
 
     /// Reverts the tool's changes to the server's settings.

@@ -155,7 +155,7 @@ final class DatabaseChecks {
         return new Visit(System.nanoTime(), false, Jdbc.column(connection, LIBRARIES), defects);
     }
 
-    /// A database's missing locale has no SQLSTATE of its own (`CheckMyDatabase` in postinit.c), so clients receive
+    /// A database's missing locale has no specific SQLSTATE (`CheckMyDatabase` in postinit.c), so clients receive
     /// XX000. The message is no help, because it can be translated.
     static boolean mayLackLocale(SQLException e) {
         return SessionFailure.sqlState(e).matches("22023|XX000");

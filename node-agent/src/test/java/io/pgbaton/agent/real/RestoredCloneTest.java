@@ -82,7 +82,7 @@ class RestoredCloneTest {
         assertThat(node.log()).contains("Clone progress: ");
     }
 
-    /// On one host, the link in the backup leads to the primary's WAL. It stands in for the standby's own volume.
+    /// On one host, the link in the backup leads to the primary's WAL. It represents the standby's separate volume.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void reinitializesStandbyWithWalVolumeAlthoughPgBackRestCreatesLinks(boolean linkAll, TestCluster cluster)
