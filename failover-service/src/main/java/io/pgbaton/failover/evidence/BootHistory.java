@@ -51,6 +51,11 @@ record BootHistory(
                 && now.since(changed).compareTo(LATE_RECORD_WINDOW) < 0;
     }
 
+    /// Whether the current process has been reporting for at least `duration`.
+    boolean hasLasted(Duration duration, MonotonicTime now) {
+        return changed != null && now.since(changed).compareTo(duration) >= 0;
+    }
+
     /// One return may be a late record. A second return within seconds indicates two agents.
     boolean isAlternating(MonotonicTime now) {
         return returns >= 2 && recent(now);

@@ -308,6 +308,11 @@ public record NodeEvidence(
                 > 1;
     }
 
+    /// Whether the node's current agent process has been reporting for at least `duration`.
+    public boolean hasRunFor(Duration duration, MonotonicTime now) {
+        return boots.hasLasted(duration, now);
+    }
+
     /// Whether two agents use this node ID. No report under that ID can then be trusted.
     public boolean isDuplicate(MonotonicTime now) {
         return boots.isAlternating(now);

@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests when the lease of a lost primary is proven to have expired, and for which candidates (rules F3, F6, F10,
@@ -92,6 +93,23 @@ class LeaseEndTest {
         assertThat(world.view().primary()).contains(new NodeId(2));
         assertThat(world.runUntil(() -> world.isSteady(3), Duration.ofSeconds(4)))
                 .isTrue();
+    }
+
+    @Test
+    void grantThatRestartedAgentAssumesIsNotReportedAsContact() {
+        List.of(1, 2, 3).forEach(node -> world.get(node).silent = true);
+        world.run(Duration.ofSeconds(30));
+        ScriptedAgent returned = world.get(2);
+        returned.boot = "boot-2";
+        returned.upstream = null;
+        returned.silent = false;
+        returned.reachesPrimary = true;
+
+        world.run(World.RULES.lease());
+        assertThat(world.count(EventKind.PRIMARY_AGENT_UNREACHABLE)).isZero();
+
+        world.run(Duration.ofSeconds(30));
+        assertThat(world.count(EventKind.PRIMARY_AGENT_UNREACHABLE)).isOne();
     }
 
     @Test

@@ -17,6 +17,8 @@ import io.pgbaton.failover.decide.state.LeaseExtension;
 import io.pgbaton.failover.decide.state.LeaseStatus;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.Situation;
+import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -95,18 +97,27 @@ public final class ElectionEvents {
             refuse(Reason.PRIMARY_MAY_BE_RUNNING, names(answers.alive()) + " was shut down during a Kafka outage");
             return;
         }
-        if (situation.isMarked(emitted)) {
+        List<NodeId> inContact =
+                answers.alive().stream().filter(this::isInContact).toList();
+        if (situation.isMarked(emitted) || inContact.isEmpty()) {
             return;
         }
-        String receiving = names(answers.alive());
         draft.mark(emitted);
         draft.emit(EventDraft.of(
                         EventKind.PRIMARY_AGENT_UNREACHABLE,
                         "No failover: the agent of " + situation.primaryName()
-                                + " is not sending heartbeats, but its server is still streaming to " + receiving)
+                                + " is not sending heartbeats, but its host is still in contact with "
+                                + names(inContact))
                 .about(situation.primary())
                 .because(Reason.PRIMARY_AGENT_UNREACHABLE)
-                .with("alive", receiving));
+                .with("alive", names(inContact)));
+    }
+
+    /// An agent that has just started assumes that its predecessor gave a grant, so its response shows no contact.
+    private boolean isInContact(NodeId node) {
+        NodeEvidence standby = situation.of(node);
+        return standby.is(NodeCondition.STREAMING)
+                || standby.hasRunFor(situation.rules().lease().multipliedBy(2), situation.moment());
     }
 
     /// The promises of healthy voters arrive within moments of each other, so only a longer wait is reported.
