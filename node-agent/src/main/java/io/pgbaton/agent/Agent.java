@@ -297,6 +297,7 @@ final class Agent implements AutoCloseable {
     }
 
     private void scheduleServerJobs(Scheduler jobs) {
+        http.schedule(jobs);
         slots.schedule(jobs);
         jobs.watch(5_000, "measure the server's readiness", readiness::measure);
         SubscriberPositions subscribers = new SubscriberPositions(server, session, cluster.events());

@@ -1,6 +1,7 @@
 package io.pgbaton.agent.http;
 
 import io.pgbaton.agent.concurrent.LogThrottle;
+import io.pgbaton.agent.concurrent.Scheduler;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.config.AgentConfigException;
 import io.pgbaton.agent.kafka.AgentKafka;
@@ -37,7 +38,7 @@ public final class AgentHttp implements AutoCloseable {
     private final WebRoutes publicRoutes;
     private final WebRoutes peerRoutes;
     private final WebRoutes healthRoutes;
-    private final Thread lagSurvey;
+    private final StandbyLag lag;
     private boolean servesHealth;
     private final List<HttpListener> listeners = new ArrayList<>();
 
@@ -55,8 +56,7 @@ public final class AgentHttp implements AutoCloseable {
     public AgentHttp(AgentConfig config, Optional<FleetTls> tls, Sources sources) {
         this.local = config.local();
         this.tls = tls;
-        StandbyLag lag = new StandbyLag(sources);
-        this.lagSurvey = Thread.ofPlatform().daemon().name("lag").unstarted(lag);
+        this.lag = new StandbyLag(sources);
         this.publicRoutes = new PublicRoutes(
                 sources, lag, tls.isEmpty() || local.insecure() || local.http().isLoopback(), local.dialects());
         this.peerRoutes = new PeerRoutes(config, sources);
@@ -64,7 +64,6 @@ public final class AgentHttp implements AutoCloseable {
     }
 
     /// Serves `health_listen`. It waits while the port is in use, and so takes over from Patroni as soon as that exits.
-
     public void listenForHealthChecks() throws IOException, InterruptedException {
         if (servesHealth || local.health().isEmpty()) {
             return;
@@ -107,7 +106,11 @@ public final class AgentHttp implements AutoCloseable {
                 local.http(),
                 false,
                 LegacyGrantRoutes.areAllowed(local) ? new LegacyGrantRoutes(publicRoutes, peerRoutes) : publicRoutes));
-        lagSurvey.start();
+    }
+
+    /// Keeps the lag in the responses of a standby current.
+    public void schedule(Scheduler scheduler) {
+        lag.schedule(scheduler);
     }
 
     private HttpListener listener(
@@ -124,7 +127,6 @@ public final class AgentHttp implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        lagSurvey.interrupt();
         listeners.forEach(HttpListener::close);
         listeners.clear();
     }
