@@ -51,6 +51,14 @@ class ClusterHistoryTest {
     }
 
     @Test
+    void sampleWithoutLagIsNotChartedAsZero() {
+        Run run = history(
+                List.of(sample(600, 2, 4096, 0), new HistorySample(now, new NodeId(1), new NodeId(3), null, null)));
+
+        assertThat(run.out()).contains("orders-2").doesNotContain("orders-3");
+    }
+
+    @Test
     void removedClusterKeepsItsHistoryAndEvents() {
         monitor.returning("/api/v1/history", List.of(sample(600, 2, 4096, 0)))
                 .failing("/api/v1/clusters/orders", 404, "it was removed from the fleet")

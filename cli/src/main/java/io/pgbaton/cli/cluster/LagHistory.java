@@ -16,10 +16,11 @@ import java.util.TreeMap;
 /// The lag of one standby over a period, in bytes not yet received or replayed.
 record LagHistory(NodeId standby, List<HistorySample> samples) {
 
-    /// Groups samples by standby ID, each group in chronological order.
+    /// Groups samples by standby ID, each group in chronological order. Omits samples without a lag.
     static List<LagHistory> of(List<HistorySample> samples) {
         Map<NodeId, List<HistorySample>> byStandby = new TreeMap<>();
         samples.stream()
+                .filter(sample -> sample.replicationLag() != null)
                 .sorted(Comparator.comparing(HistorySample::at))
                 .forEach(sample -> byStandby
                         .computeIfAbsent(sample.standby(), _ -> new ArrayList<>())
@@ -30,8 +31,7 @@ record LagHistory(NodeId standby, List<HistorySample> samples) {
     }
 
     static long lagBytes(HistorySample sample) {
-        return Objects.requireNonNullElse(sample.replicationLag(), 0L)
-                + Objects.requireNonNullElse(sample.applyLag(), 0L);
+        return Objects.requireNonNull(sample.replicationLag()) + Objects.requireNonNullElse(sample.applyLag(), 0L);
     }
 
     /// Returns the sample with the largest lag. The latest one wins a tie.

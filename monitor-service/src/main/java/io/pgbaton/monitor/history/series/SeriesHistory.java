@@ -26,7 +26,7 @@ public class SeriesHistory {
 
     private static final String LAGS = """
             SELECT standby_node_id, primary_node_id, floor(date_part('epoch', %1$s) / ?)::bigint * ?,
-                   max(coalesce(replication_lag%2$s, 0) + coalesce(apply_lag%2$s, 0)), max(apply_lag%2$s),
+                   max(replication_lag%2$s + coalesce(apply_lag%2$s, 0)), max(apply_lag%2$s),
                    (max(last_wal_standby_location) - '0/0')::bigint, (max(last_wal_primary_location) - '0/0')::bigint
               FROM %3$s
              WHERE cluster = ? AND %1$s >= ? AND %1$s < ?
