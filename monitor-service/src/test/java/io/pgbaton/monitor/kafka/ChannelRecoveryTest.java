@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.json.JsonCodec;
@@ -120,6 +121,21 @@ class ChannelRecoveryTest {
         return new TestPublisher(DedicatedKafkaAndHistory.broker().bootstrapServers());
     }
 
+    private static KafkaConsumer<byte[], byte[]> consumer(String group) {
+        return new KafkaConsumer<>(
+                Map.of(
+                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                        DedicatedKafkaAndHistory.broker().bootstrapServers(),
+                        ConsumerConfig.GROUP_ID_CONFIG,
+                        group,
+                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
+                        false,
+                        ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
+                        CooperativeStickyAssignor.class.getName()),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+    }
+
     private static Admin admin() {
         return Admin.create(
                 Map.of("bootstrap.servers", DedicatedKafkaAndHistory.broker().bootstrapServers()));
@@ -188,18 +204,7 @@ class ChannelRecoveryTest {
         PostgresServer history = DedicatedKafkaAndHistory.history();
         history.pause();
         sendHeartbeats(50);
-        try (KafkaConsumer<byte[], byte[]> other = new KafkaConsumer<>(
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        DedicatedKafkaAndHistory.broker().bootstrapServers(),
-                        ConsumerConfig.GROUP_ID_CONFIG,
-                        GROUP,
-                        ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
-                        false,
-                        ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG,
-                        CooperativeStickyAssignor.class.getName()),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer())) {
+        try (KafkaConsumer<byte[], byte[]> other = consumer(GROUP)) {
             other.subscribe(List.of(Topic.HEARTBEATS.topicName()));
             await().atMost(TIMEOUT).until(() -> {
                 other.poll(Duration.ofMillis(100));
@@ -211,6 +216,24 @@ class ChannelRecoveryTest {
         sendHeartbeats(20);
 
         awaitAllRows();
+    }
+
+    @Test
+    void reportsObstacleWhileNoFailoverServiceIsConnected() {
+        String obstacle = Reason.FAILOVER_SERVICE_UNAVAILABLE.name();
+        try (TestPublisher bus = publisher()) {
+            bus.publish(Views.steady("unserved", 1, 1));
+        }
+        awaitStatus("unserved", "no instance is connected to Kafka");
+
+        try (KafkaConsumer<byte[], byte[]> service = consumer("pgbaton-failover")) {
+            service.subscribe(List.of(Topic.HEARTBEATS.topicName()));
+            await().atMost(TIMEOUT).pollInSameThread().untilAsserted(() -> {
+                service.poll(Duration.ofMillis(100));
+                assertThat(awaitStatus("unserved", "viewVersion")).doesNotContain("no instance is connected");
+            });
+        }
+        assertThat(awaitStatus("unserved", "no instance is connected to Kafka")).contains(obstacle);
     }
 
     @Test
