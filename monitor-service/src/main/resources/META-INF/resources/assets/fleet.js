@@ -37,7 +37,7 @@ function entry(said) {
 const ORDERS = {
   "": (a, b) => (a.order < b.order ? -1 : 1),
   health: (a, b) => a.health.rank - b.health.rank || a.score - b.score || ORDERS[""](a, b),
-  lag: (a, b) => b.lagBytes - a.lagBytes || ORDERS[""](a, b),
+  lag: (a, b) => b.lagUnknown - a.lagUnknown || b.lagBytes - a.lagBytes || ORDERS[""](a, b),
   score: (a, b) => a.score - b.score || ORDERS[""](a, b),
 };
 

@@ -36,7 +36,7 @@ export function arrange(groups, size, width) {
 }
 
 const wordsOf = (one) => `${one.name}: ${one.health.word}${one.issue ? ", " + one.issue : ""}`;
-const lagOf = (one) => (one.lagBytes ? bytes(one.lagBytes) : "0");
+const lagOf = (one) => (one.lagUnknown ? "unknown" : one.lagBytes ? bytes(one.lagBytes) : "0");
 
 const DRAW = {
   card: (one) => [

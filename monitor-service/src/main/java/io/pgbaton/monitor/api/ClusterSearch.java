@@ -22,7 +22,7 @@ record ClusterSearch(
     /// Sort orders. Each puts the clusters that most need attention first.
     enum Order {
         NAME(_ -> 0),
-        LAG(summary -> -summary.lagBytes()),
+        LAG(summary -> summary.lagUnknown() ? UNKNOWN_LAG_RANK : -summary.lagBytes()),
         SCORE(ClusterSummary::score);
 
         @SuppressWarnings("ImmutableEnumChecker") // the function is stateless
@@ -32,6 +32,9 @@ record ClusterSearch(
             this.rank = rank;
         }
     }
+
+    /// The lowest rank that a cursor can hold.
+    private static final long UNKNOWN_LAG_RANK = -999_999_999_999_999_999L;
 
     private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,18})\\.([a-z0-9][a-z0-9_-]{0,62})");
 

@@ -289,6 +289,14 @@ public final class ClusterSnapshot {
                 .orElse(0);
     }
 
+    /// Whether [#worstLagBytes] omits a registered standby, for example because its server is down.
+    public boolean hasUnknownLag() {
+        return view().servers().stream()
+                .map(ClusterView.Member::node)
+                .anyMatch(node -> !view().isPrimary(node)
+                        && (!isReporting(node) || lagBytes(node).isEmpty()));
+    }
+
     /// Whether a standby is streaming from `upstream`. This proves that its server is running even if its agent is
     /// not reporting.
     public boolean hasStreamingStandby(NodeId upstream) {

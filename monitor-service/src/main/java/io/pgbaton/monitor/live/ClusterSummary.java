@@ -14,7 +14,8 @@ import java.util.Map;
 /// The fields of a cluster that lists, filters and the fleet map need. Equal summaries are displayed identically.
 ///
 /// @param score the [ClusterReadiness] score, 0 to 100
-/// @param lagBytes the highest standby lag, rounded down to 64, 80, 96, 112, 128, 160 KiB and so on
+/// @param lagBytes the highest known standby lag, rounded down to 64, 80, 96, 112, 128, 160 KiB and so on
+/// @param lagUnknown whether the lag of a standby is unknown
 /// @param primary the primary's name; empty if there is none
 /// @param locations the sorted node locations
 /// @param issue the most serious current problem; empty if there is none
@@ -23,6 +24,7 @@ public record ClusterSummary(
         Health health,
         int score,
         long lagBytes,
+        boolean lagUnknown,
         int nodes,
         String primary,
         List<String> locations,
@@ -43,6 +45,7 @@ public record ClusterSummary(
                 diagnosis.health(),
                 ClusterReadiness.of(now, findings, settings).score(),
                 rounded(now.worstLagBytes()),
+                now.hasUnknownLag(),
                 now.nodes().size(),
                 now.view().primary().map(now::name).orElse(""),
                 now.nodes().stream()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,12 +26,14 @@ class ClusterSearchTest {
             summary("orders", Health.DEGRADED, 60, 9_000_000, "dc1"),
             summary("search", Health.OK, 90, 3_000_000, "dc2"));
 
+    /// A negative `lag` is unknown.
     private static ClusterSummary summary(String name, Health health, int score, long lag, String location) {
         return new ClusterSummary(
                 new ClusterId(name),
                 health,
                 score,
-                lag,
+                Math.max(lag, 0),
+                lag < 0,
                 3,
                 "pg-" + name,
                 List.of(location),
@@ -55,6 +58,17 @@ class ClusterSearchTest {
                 .containsExactly("orders", "ledger", "search", "billing");
         assertThat(names(by(ClusterSearch.Order.SCORE).find(FLEET.stream(), Optional.empty(), 9)))
                 .containsExactly("ledger", "orders", "billing", "search");
+    }
+
+    @Test
+    void unknownLagSortsFirstAndHasCursor() {
+        ClusterSearch search = by(ClusterSearch.Order.LAG);
+        ClusterSummary unknown = summary("stock", Health.DEGRADED, 0, -1, "dc1");
+        ClusterSearch.Cursor cursor = search.cursorOf(unknown);
+
+        assertThat(search.find(Stream.concat(FLEET.stream(), Stream.of(unknown)), Optional.empty(), 1))
+                .containsExactly(unknown);
+        assertThat(ClusterSearch.Cursor.parse(cursor.cursor())).contains(cursor);
     }
 
     @Test

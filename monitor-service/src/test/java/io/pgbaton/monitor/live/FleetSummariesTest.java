@@ -111,6 +111,18 @@ class FleetSummariesTest {
     }
 
     @Test
+    void lagOfStandbyWithoutReportIsUnknown() {
+        picture.apply(Views.steady("orders", 1, 3));
+        sendHeartbeats("orders", 0);
+        summaries.refresh(picture.clusters(), NOW);
+
+        assertThat(summaries.current().changedSince(0))
+                .filteredOn(ClusterSummary::lagUnknown)
+                .extracting(summary -> summary.cluster().name())
+                .containsExactly("orders");
+    }
+
+    @Test
     void unchangedFleetKeepsItsEdition() {
         long edition = summaries.current().edition();
         for (int refresh = 0; refresh < 20; refresh++) {

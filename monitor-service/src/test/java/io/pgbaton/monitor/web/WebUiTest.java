@@ -133,22 +133,29 @@ class WebUiTest {
         page.waitForURL("**/clusters/orders-120");
     }
 
+    /// The view has a fourth node, which never reports.
+    private static void haltCluster() {
+        Phase halted = new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "start n1 again, or accept the data loss.");
+        publisher.publish(Views.labelled(Views.of("geo-3", 1, 4, halted), Map.of()));
+        publisher.flush();
+    }
+
     @Test
     void updatesLive() {
         navigate("/?q=geo-3");
         isVisible("[data-testid=cluster-geo-3]");
-        publisher.publish(Views.labelled(
-                Views.of(
-                        "geo-3",
-                        1,
-                        3,
-                        new Phase.Halted(Reason.LAG_ABOVE_LIMIT, "start n1 again, or accept the data loss.")),
-                Map.of()));
-        publisher.flush();
+        haltCluster();
 
         isVisible("[data-testid=cluster-geo-3][data-health=halted]");
         page.locator(".count[data-health=halted]").click();
         eventually(page.locator("#map a")).hasCount(1);
+        eventually(page.locator("#map a")).containsText("lag unknown");
+
+        page.locator("#map a").click();
+        Locator obstacle = page.getByTestId("obstacle");
+        eventually(obstacle).hasAttribute("data-reason", Reason.LAG_ABOVE_LIMIT.name());
+        eventually(obstacle).containsText("waiting for an operator");
+        eventually(obstacle).containsText("pgbaton cluster explain geo-3");
     }
 
     @Test
