@@ -130,7 +130,10 @@ record ControlPlane(DebianHosts hosts) {
     }
 
     private void assertFailoverReturns(OrdersCluster orders, String before) throws IOException {
-        hosts.eventually("control", "pgbaton service status --name orders");
+        long began = System.nanoTime();
+        hosts.eventually("control", "pgbaton service status orders >status; grep '| on ' status");
+        System.out.printf(
+                "Failover is available %d s after Kafka was started%n", (System.nanoTime() - began) / 1_000_000_000);
         assertThat(orders.state()).isEqualTo(before);
         orders.crashAndRecover("control");
         hosts.boot("control3");
