@@ -106,6 +106,13 @@ public record FleetPlan(
         return new FleetPlan(basePort, brokers, failoverServices, all, addresses, secured, postgres);
     }
 
+    /// Returns a copy in which a witness replaces the last standby of each cluster.
+    public FleetPlan withWitnesses() {
+        List<ClusterPlan> all =
+                clusters.stream().map(ClusterPlan::withLastAsWitness).toList();
+        return new FleetPlan(basePort, brokers, failoverServices, all, addresses, secured, postgres);
+    }
+
     /// Returns a copy with `count` failover services.
     public FleetPlan withFailoverServices(int count) {
         return new FleetPlan(basePort, brokers, count, clusters, addresses, secured, postgres);

@@ -71,6 +71,9 @@ final class UpCommand implements Runnable {
             description = "disable certificates, signatures, TLS and authentication; any local user has full access")
     private boolean insecure;
 
+    @Option(names = "--witness", hidden = true, description = "replace each cluster's last standby with a witness")
+    private boolean witness;
+
     @Override
     public void run() {
         ConsoleOutput console = ConsoleOutput.standard();
@@ -87,7 +90,8 @@ final class UpCommand implements Runnable {
             throw new FleetException(
                     "--postgres lists more versions than there are clusters. Add --clusters " + postgres.size() + ".");
         }
-        FleetPlan withServices = plan.withFailoverServices(failoverServices)
+        FleetPlan withServices = (witness ? plan.withWitnesses() : plan)
+                .withFailoverServices(failoverServices)
                 .withPostgres(postgres.stream()
                         .map(major -> PostgresBinaries.requireVersion(major)
                                 .directory()
