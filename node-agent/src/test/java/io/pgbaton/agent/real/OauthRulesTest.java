@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("agent")
 class OauthRulesTest {
 
-    private static final String RULE = "host all nobody all oauth issuer=\"https://issuer.example\" scope=x";
+    private static final String RULE = "host all analyst all oauth issuer=\"https://issuer.example\" scope=x";
 
     @Test
     void trialsUseValidatorsOfServer(KafkaBroker broker) throws IOException {
