@@ -3,6 +3,7 @@ package io.pgbaton.simulation.faults;
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Reason;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.fleet.Obstacle;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
@@ -27,6 +28,7 @@ public final class Standstill {
 
     private static final Duration WITHOUT_PRIMARY = Duration.ofSeconds(30);
     private static final Duration BOUND = Duration.ofSeconds(150);
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(25);
 
     private static final int MAX_STEPS = 4;
 
@@ -36,6 +38,8 @@ public final class Standstill {
     private final Set<SimulatedHost> unreachable = new LinkedHashSet<>();
     private final List<ClusterEvent> newestFirst = new ArrayList<>();
     private int eventsRead;
+    private long viewSeen;
+    private long viewSeenAt;
 
     public Standstill(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -47,7 +51,7 @@ public final class Standstill {
     public void run() {
         losePrimary();
         // A hold hides the result of the election, and a node that was started can turn out to lack WAL.
-        for (int step = 0; !cluster.reaches(_ -> hasPrimary(), WITHOUT_PRIMARY); step++) {
+        for (int step = 0; staysWithoutPrimary(); step++) {
             Obstacle obstacle = current().orElseThrow(() -> violation("no obstacle is reported"));
             cluster.trace("operator reads: " + obstacle.describe());
             boolean reveals = obstacle.reason() == Reason.PAUSED
@@ -67,6 +71,29 @@ public final class Standstill {
         repairHooks();
         cluster.witnesses().forEach(SimulatedWitness::start);
         cluster.submit(new Request.Resume());
+    }
+
+    private boolean staysWithoutPrimary() {
+        cluster.reaches(_ -> observe(), WITHOUT_PRIMARY);
+        cluster.reaches(_ -> observe() || current().isPresent() || !isStepInProgress(), BOUND);
+        return !hasPrimary();
+    }
+
+    /// Records when the view changed, and returns whether there is a primary.
+    private boolean observe() {
+        if (cluster.view().version() != viewSeen) {
+            viewSeen = cluster.view().version();
+            viewSeenAt = cluster.scheduler().now();
+        }
+        return hasPrimary();
+    }
+
+    /// The service has no obstacle to report before the lease has ended, at the start of an election and during a
+    /// promotion. The monitor shows these steps as being in progress, so they must end in a primary or in a report.
+    private boolean isStepInProgress() {
+        long lease = cluster.view().policy().overrides().longestLeaseMillis(0);
+        Duration age = Duration.ofNanos(cluster.scheduler().now() - viewSeenAt);
+        return cluster.view().phase() instanceof Phase.Promoting || age.compareTo(REPORT_DELAY.plusMillis(lease)) < 0;
     }
 
     private void losePrimary() {
@@ -128,7 +155,7 @@ public final class Standstill {
                 newestFirst.addFirst(event);
             }
         }
-        return Obstacle.reportedFor(cluster.view(), newestFirst).or(() -> Obstacle.inherentIn(cluster.view()));
+        return Obstacle.reportedFor(cluster.view(), newestFirst);
     }
 
     private void execute(String command) {
