@@ -1,6 +1,8 @@
 package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
+import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
@@ -52,6 +54,11 @@ public final class SynchronousMinimum {
     }
 
     private void enable() {
+        OperationTask earlier = cluster.view().policy().managedState().task();
+        if (earlier != null && earlier.stage() == OperationTask.Stage.FAILED) {
+            // A failed operation reserves the cluster.
+            cluster.submit(new Request.ControlOperation(earlier.operation(), OperationControl.Signal.CANCEL));
+        }
         for (SimulatedHost host : cluster.hosts()) {
             host.disk().configure(100, "east");
             cluster.submit(new Request.TagNode(host.node(), Map.of("nosync", "false"), List.of()));
