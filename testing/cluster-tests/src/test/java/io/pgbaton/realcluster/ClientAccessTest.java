@@ -48,7 +48,7 @@ class ClientAccessTest {
         Path maps = Files.writeString(directory.resolve("maps"), "staff deploy shop_app\n");
         shop.host(3).kill(FaultTarget.HOST);
         eventually(() -> assertThat(sandbox.succeeds("cluster hba apply orders --dry-run " + rules))
-                .containsPattern("(?m)^  \\+ host all pgbaton all md5$"));
+                .containsPattern("(?m)^  pg_hba.conf: \\+ host all pgbaton all md5$"));
         assertThat(shop.admitsApplication(1)).isTrue();
 
         sandbox.succeeds("cluster hba apply orders " + rules + " --ident " + maps);
