@@ -63,13 +63,15 @@ class TwoNodesAndWitnessTest {
     private void assertWaitsForOperator() throws Exception {
         JsonNode obstacle =
                 sandbox.get(sandbox.monitorUrl("/api/v1/clusters/orders")).findPath("obstacle");
-        assertThat(obstacle.path("reason").asText()).isEqualTo("SYNCHRONOUS_QUORUM_MISSING");
+        assertThat(obstacle.path("advice").asText()).startsWith("Start n1.");
         assertThat(obstacle.path("automatic").asBoolean(true)).isFalse();
         for (String command : List.of("cluster show orders", "cluster explain orders", "service status")) {
             Sandbox.Result result = sandbox.pgbaton(command.split(" ", -1));
             assertThat(result.output() + result.errors())
                     .as(command)
-                    .contains(obstacle.path("command").asText())
+                    .contains(
+                            obstacle.path("reason").asText(),
+                            obstacle.path("command").asText())
                     .doesNotContain("replaying WAL", "IN_CRASH_RECOVERY", "continues automatically");
         }
     }
