@@ -6,6 +6,7 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.fleet.process.FreePort;
 import io.pgbaton.fleet.process.TestDirectories;
+import io.pgbaton.monitor.fixture.FailoverGroup;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ public final class SharedKafkaAndHistory implements QuarkusTestResourceLifecycle
     public Map<String, String> start() {
         KafkaBroker broker = KafkaBroker.shared();
         KafkaTopics.createAll(broker, 6);
+        FailoverGroup.join(broker.bootstrapServers());
         Path directory = TestDirectories.temporary("history");
         PostgresServer history = PostgresServer.in(directory);
         history.initdb();

@@ -313,9 +313,10 @@ class WebApiTest extends MonitorApiTestBase {
 
         assertThat(examples)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(example -> await().atMost(TIMEOUT)
-                        .untilAsserted(
-                                () -> assertHas(example[0], json(get(example[0]).body()), json(example[1]))));
+                .allSatisfy(example -> await().atMost(TIMEOUT).untilAsserted(() -> {
+                    sendHeartbeats("orders");
+                    assertHas(example[0], json(get(example[0]).body()), json(example[1]));
+                }));
     }
 
     private static void assertHas(String where, JsonNode response, JsonNode example) {

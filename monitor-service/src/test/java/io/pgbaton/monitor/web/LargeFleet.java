@@ -5,6 +5,7 @@ import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.postgres.StopMode;
 import io.pgbaton.fleet.process.TestDirectories;
 import io.pgbaton.monitor.api.SharedKafkaAndHistory;
+import io.pgbaton.monitor.fixture.FailoverGroup;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class LargeFleet implements QuarkusTestResourceLifecycleManager {
         directory = TestDirectories.temporary("large-fleet");
         broker = KafkaBroker.startIn(directory);
         KafkaTopics.createAll(broker, 6);
+        FailoverGroup.join(broker.bootstrapServers());
         System.setProperty(BOOTSTRAP_SERVERS, broker.bootstrapServers());
         return Map.of("pgbaton.bus", broker.bootstrapServers(), "quarkus.http.test-port", "0");
     }
