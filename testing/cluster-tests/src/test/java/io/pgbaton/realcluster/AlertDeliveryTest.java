@@ -3,7 +3,6 @@ package io.pgbaton.realcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.FleetComponent;
@@ -97,8 +96,7 @@ class AlertDeliveryTest {
                 .replaceFirst(
                         "\\[\"services:.*]",
                         targets(fleet.plan().instances().stream().map(service -> service.port(fleet.plan()))))
-                .replaceFirst(
-                        "\\[\"10\\..*]", targets(fleet.plan().nodes().stream().map(NodePlan::agentPort)));
+                .replace("https://services:8742", sandbox.monitorUrl("").replace("http:", "https:"));
         combined.start(directory, scraping);
         // This Prometheus must not see that the notifier sends alerts to the other Alertmanager.
         rulesOnly.start(
