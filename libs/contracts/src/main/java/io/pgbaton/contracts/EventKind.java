@@ -52,7 +52,9 @@ public enum EventKind {
     DECISION_EXPLAINED(Severity.INFO, "", "the explanation of a failover, switchover, blocked failover or halt"),
     PROMOTE_ERROR(Severity.CRITICAL, "repmgrd_promote_error", "a promotion failed"),
     PRIMARY_AGENT_UNREACHABLE(
-            Severity.WARNING, "", "the primary's agent is unreachable, but its server is still streaming WAL"),
+            Severity.WARNING,
+            "",
+            "the primary's agent is unreachable, but another node is still in contact with its host"),
     SERVER_DOWN(Severity.ERROR, "repmgrd_local_disconnect", "PostgreSQL stopped responding to its agent"),
     SERVER_UP(Severity.NOTICE, "repmgrd_local_reconnect", "PostgreSQL is responding to its agent again"),
     SERVER_DEGRADED(Severity.WARNING, "", "PostgreSQL is running, but its agent detected a problem"),

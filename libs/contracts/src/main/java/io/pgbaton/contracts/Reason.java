@@ -15,7 +15,7 @@ public enum Reason {
     PRIMARY_RELEASED("PostgreSQL on the primary stopped and its agent released the lease"),
     PRIMARY_SILENT("no heartbeat was received from the primary's agent before the timeout"),
     PRIMARY_CAME_BACK("the primary recovered after the election had started"),
-    PRIMARY_AGENT_UNREACHABLE("the primary's agent is unreachable, but a standby is still streaming from the primary"),
+    PRIMARY_AGENT_UNREACHABLE("the primary's agent is unreachable, but another node is still in contact with its host"),
     FURTHEST_LSN("no other candidate has more WAL than the node"),
     ONLY_CANDIDATE("the node is the only eligible candidate"),
     CHOSEN_BY_OPERATOR("an operator selected the node"),
