@@ -19,6 +19,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +111,24 @@ class SeriesHistoryTest {
         assertThat(series.stepSeconds()).isEqualTo(3_600);
         assertThat(series.nodes().get(1).at()).containsExactly(begin.getEpochSecond());
         assertThat(series.nodes().get(1).lagBytes()).containsExactly(118L);
+    }
+
+    @Test
+    void unknownLagIsAGapInTheSeries() throws Exception {
+        Instant begin = hour.minus(Duration.ofHours(2));
+        Sample.Progress unknown = new Sample.Progress(new Lsn(10_000_000), null, null, null);
+        history.storeSamples(
+                List.of(
+                        sample(begin, 5),
+                        new Sample(ORDERS, new NodeId(1), new NodeId(2), begin.plusSeconds(65), unknown)),
+                Span.NONE);
+        RollupFixture.rollUp(database);
+
+        ClusterSeries fine = read(begin, begin.plusSeconds(600), 60);
+        ClusterSeries coarse = read(hour.minus(Duration.ofDays(1)), hour, 1_440);
+
+        assertThat(fine.nodes().get(1).lagBytes()).containsExactly(10L, null);
+        assertThat(coarse.nodes().get(1).lagBytes()).containsExactly(10L, null);
     }
 
     @Test
