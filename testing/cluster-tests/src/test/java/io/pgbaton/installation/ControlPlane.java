@@ -112,7 +112,8 @@ record ControlPlane(DebianHosts hosts) {
         String before = orders.state();
         for (String host : HOSTS) {
             hosts.run(host, "systemctl stop pgbaton-kafka");
-            orders.awaitWrites();
+            // In these 40 s, the clients remove the stopped broker from their metadata.
+            orders.awaitWrites(80);
         }
         hosts.eventually("control", "! pgbaton service status");
         hosts.powerOff("control3");

@@ -33,8 +33,13 @@ record OrdersCluster(DebianHosts hosts) {
     }
 
     void awaitWrites() {
-        hosts.eventually(
-                "db2", "test $(wc -l <acknowledged) -gt $((" + hosts.run("db2", "wc -l <acknowledged") + " + 3))");
+        awaitWrites(4);
+    }
+
+    /// The client writes at most twice per second.
+    void awaitWrites(int count) {
+        int expected = Integer.parseInt(hosts.run("db2", "wc -l <acknowledged")) + count;
+        hosts.eventually("db2", "test $(wc -l <acknowledged) -ge " + expected);
     }
 
     /// Returns a text that changes with every restart, promotion and failed write.
