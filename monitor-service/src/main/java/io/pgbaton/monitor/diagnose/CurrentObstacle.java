@@ -63,7 +63,7 @@ public record CurrentObstacle(ClusterSnapshot now, FailoverParameters configured
                     "Check the agent on that host, and its connection to Kafka",
                     "systemctl status pgbaton-agent");
         }
-        if (view.phase() instanceof Phase.Steady && now.writers().contains(primary)) {
+        if (now.hasSteadyPrimary()) {
             return ofFailover();
         }
         return reported(view).or(() -> Obstacle.inherentIn(view)).or(() -> switch (view.phase()) {

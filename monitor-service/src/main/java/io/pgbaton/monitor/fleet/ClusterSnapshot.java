@@ -2,6 +2,7 @@ package io.pgbaton.monitor.fleet;
 
 import io.pgbaton.assessment.FitnessAssessment;
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.SystemId;
@@ -245,6 +246,25 @@ public final class ClusterSnapshot {
                 .filter(node -> isReporting(node) && !isForeign(node))
                 .filter(node -> node(node).serves(Role.PRIMARY))
                 .toList();
+    }
+
+    /// Whether the view has a synchronous set that requires no standby. The mode is then degraded or off.
+    public boolean hasEmptySynchronousSet() {
+        return view().policy()
+                .commitsWaitFor()
+                .filter(set -> set.required() == 0)
+                .isPresent();
+    }
+
+    /// Whether the primary of the view accepts writes, and no change of the primary is in progress.
+    public boolean hasSteadyPrimary() {
+        return view().phase() instanceof Phase.Steady
+                && view().primary().filter(writers()::contains).isPresent();
+    }
+
+    /// Whether only [an event][MonitoredCluster#affectsStatus] explains the cluster's state.
+    public boolean dependsOnEvents() {
+        return !hasSteadyPrimary() || hasEmptySynchronousSet();
     }
 
     /// Returns the primary's last reported WAL write position. It is empty while the primary is down, and lag is

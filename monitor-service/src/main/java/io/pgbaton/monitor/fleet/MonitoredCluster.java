@@ -92,6 +92,12 @@ public record MonitoredCluster(
         return new MonitoredCluster(cluster, view, nodes, duplicateAgents, more);
     }
 
+    /// Whether the status of a cluster can depend on this event.
+    public static boolean affectsStatus(ClusterEvent event) {
+        return Obstacle.isChangedBy(event)
+                || SYNCHRONOUS_EVENTS.contains(event.subject().kind());
+    }
+
     /// Returns the newest event about the synchronous set. It is kept however many other events follow,
     /// because the view alone does not distinguish an empty synchronous set from disabled synchronous
     /// replication.

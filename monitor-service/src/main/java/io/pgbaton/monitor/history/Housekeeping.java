@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the periodic tasks of the history database: syncing the node table, rolling up samples, and creating and
-/// dropping partitions.
+/// Runs the periodic tasks of the history database: syncing the node table, restoring missed events, rolling up
+/// samples, and creating and dropping partitions.
 @ApplicationScoped
 class Housekeeping {
 
@@ -34,6 +34,7 @@ class Housekeeping {
     private final NodeTableSync register;
     private final ServerSamples servers;
     private final Retention retention;
+    private final MissedEvents missed;
     private long seconds;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("history-housekeeping").daemon().factory());
@@ -44,6 +45,7 @@ class Housekeeping {
         this.register = new NodeTableSync(database);
         this.servers = new ServerSamples(database);
         this.retention = new Retention(database, partitions, Retention.of(config));
+        this.missed = new MissedEvents(database, fleet);
     }
 
     static void validate(@Observes SettingsCheck.Requested check, HistoryConfig config) {
@@ -52,6 +54,7 @@ class Housekeeping {
 
     void start(@Observes StartupEvent started) {
         every(1, TimeUnit.SECONDS, this::register);
+        every(5, TimeUnit.SECONDS, missed::restore);
         every(5, TimeUnit.SECONDS, this::rollUp);
         every(30, TimeUnit.SECONDS, () -> servers.sync(fleet.now(), fleet.instant()));
         every(30, TimeUnit.SECONDS, () -> retention.adaptToSampleRate(fleet.now(), fleet.instant()));

@@ -81,9 +81,14 @@ public class LiveFleet implements CommandLabels {
     }
 
     public void apply(ClusterEvent event) {
+        restore(event);
+        listeners.forEach(listener -> listener.accept(event));
+    }
+
+    /// Applies an event from the history, without notifying the listeners.
+    public void restore(ClusterEvent event) {
         state.apply(event);
         changed.add(event.cluster());
-        listeners.forEach(listener -> listener.accept(event));
     }
 
     public void onEvent(Consumer<ClusterEvent> listener) {

@@ -25,19 +25,11 @@ public final class SynchronousDegraded implements ClusterCheck {
 
     @Override
     public Stream<ClusterFinding> evaluate(ClusterSnapshot now) {
-        return hasNoSynchronousStandby(now)
+        return now.hasEmptySynchronousSet()
                         && lastSynchronousEvent(now).equals(Optional.of(EventKind.SYNCHRONOUS_DEGRADED))
                 ? Stream.of(KIND.found(
                         "No synchronous standby is available. A failover could lose committed transactions."))
                 : Stream.empty();
-    }
-
-    private static boolean hasNoSynchronousStandby(ClusterSnapshot now) {
-        return now.view()
-                .policy()
-                .commitsWaitFor()
-                .filter(set -> set.required() == 0)
-                .isPresent();
     }
 
     private static Optional<EventKind> lastSynchronousEvent(ClusterSnapshot now) {
@@ -47,6 +39,6 @@ public final class SynchronousDegraded implements ClusterCheck {
     @Override
     public boolean canEvaluate(ClusterSnapshot now, @Nullable NodeId node) {
         return ClusterCheck.super.canEvaluate(now, node)
-                && (!hasNoSynchronousStandby(now) || lastSynchronousEvent(now).isPresent());
+                && (!now.hasEmptySynchronousSet() || lastSynchronousEvent(now).isPresent());
     }
 }

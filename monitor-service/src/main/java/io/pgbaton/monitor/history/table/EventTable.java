@@ -16,6 +16,7 @@ import io.pgbaton.service.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,6 +94,32 @@ public final class EventTable {
                 return events;
             }
         }
+    }
+
+    /// Returns the newest event of each kind that was logged after the given time of its cluster. Events with an
+    /// obstacle count as a separate kind.
+    public static List<ClusterEvent> newestOfEachKind(Connection connection, Map<ClusterId, Instant> after)
+            throws SQLException {
+        String sql = """
+                SELECT newest.*
+                  FROM unnest(?::text[], ?::timestamptz[]) AS wanted (cluster, after),
+                       LATERAL (SELECT DISTINCT ON (event, data -> 'obstacle' IS NULL) *
+                                  FROM repmgr.events
+                                 WHERE cluster = wanted.cluster AND logged > wanted.after
+                                 ORDER BY event, data -> 'obstacle' IS NULL, logged DESC, position DESC) AS newest
+                 ORDER BY logged, position
+                """;
+        return Sql.of(
+                        sql,
+                        Sql.array(
+                                "text",
+                                after.entrySet(),
+                                entry -> entry.getKey().name()),
+                        Sql.array(
+                                "timestamptz",
+                                after.entrySet(),
+                                entry -> entry.getValue().toString()))
+                .listPresent(connection, EventTable::event);
     }
 
     /// Returns empty for an invalid row, such as one inserted manually or by an earlier version that did not
