@@ -72,6 +72,24 @@ class ObstacleOutputTest {
         assertThat(run.code()).isEqualTo(code);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--json, LAG_ABOVE_LIMIT, SUCCESS",
+        "--csv, LAG_ABOVE_LIMIT, SUCCESS",
+        "--json, KAFKA_UNAVAILABLE, ISSUES_FOUND",
+        "--csv, FAILOVER_SERVICE_UNAVAILABLE, ISSUES_FOUND"
+    })
+    void formatsForProgramsFailOnlyWithoutTheControlPlane(String format, Reason reason, ExitCode code) {
+        report(ClusterFixtures.ordersWithALostStandby(), List.of(), Obstacle.of(reason, "a fact", false, "Act", null));
+
+        Run run = run("service status " + format);
+
+        assertThat(run.code()).isEqualTo(code);
+        assertThat(run.out()).doesNotContain("OBSTACLE");
+        assertThat(run.err()).contains("OBSTACLE: orders: " + reason);
+        assertThat(run("service status").code()).isEqualTo(ExitCode.ISSUES_FOUND);
+    }
+
     @Test
     void serviceStatusDoesNotAssumeFailoverWithoutTheMonitor() {
         assertThat(run("service status").out())

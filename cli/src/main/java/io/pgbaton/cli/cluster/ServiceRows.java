@@ -43,10 +43,16 @@ final class ServiceRows {
         Obstacle obstacle = status.obstacle();
         return obstacle != null
                 && switch (obstacle.reason()) {
-                    case KAFKA_UNAVAILABLE, FAILOVER_SERVICE_UNAVAILABLE -> true;
                     case PAUSED, CLUSTER_DETACHED, FAILOVER_MANUAL, FAILED_OVER_LATELY -> false;
-                    default -> status.health() != ClusterStatus.Health.OK;
+                    default -> lacksControlPlane(status) || status.health() != ClusterStatus.Health.OK;
                 };
+    }
+
+    static boolean lacksControlPlane(ClusterStatus status) {
+        Obstacle obstacle = status.obstacle();
+        return obstacle != null
+                && (obstacle.reason() == Reason.KAFKA_UNAVAILABLE
+                        || obstacle.reason() == Reason.FAILOVER_SERVICE_UNAVAILABLE);
     }
 
     private static String failover(Optional<ClusterStatus> status) {

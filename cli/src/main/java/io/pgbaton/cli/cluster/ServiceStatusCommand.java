@@ -12,6 +12,7 @@ import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.id.ClusterId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +84,7 @@ public final class ServiceStatusCommand implements Verb {
         }
     }
 
-    /// Returns whether every requested view was printed, and no fault prevents a failover.
+    /// Returns whether every requested view was printed, and there is no fault that fails the command.
     private boolean printViews(Session session, FailoverClient failover, Optional<ClusterId> clusterId) {
         PartialList<ClusterView> response = clusterId
                 .map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
@@ -95,15 +96,22 @@ public final class ServiceStatusCommand implements Verb {
             session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
         CurrentStatuses current = CurrentStatuses.read(session, clusterId);
-        if (format.csv) {
-            complete &= csv(session, views, clusterId.isEmpty());
-        } else if (format.json) {
-            session.printJson(views);
-        } else {
+        Collection<ClusterStatus> statuses = current.statuses().values();
+        if (!format.csv && !format.json) {
             session.print(table(session, response, current));
             current.printObstacles(session);
+            return complete && statuses.stream().noneMatch(ServiceRows::hasFault);
         }
-        return complete && current.statuses().values().stream().noneMatch(ServiceRows::hasFault);
+        if (format.csv) {
+            complete &= csv(session, views, clusterId.isEmpty());
+        } else {
+            session.printJson(views);
+        }
+        // Programs read these formats during an incident, so a cluster's own fault must not fail the command.
+        statuses.stream()
+                .filter(ServiceRows::hasFault)
+                .forEach(status -> ClusterIssues.obstacle(status).ifPresent(session::progress));
+        return complete && statuses.stream().noneMatch(ServiceRows::lacksControlPlane);
     }
 
     /// Returns whether every cluster's status was readable.
