@@ -34,7 +34,7 @@ class Housekeeping {
     private final NodeTableSync register;
     private final ServerSamples servers;
     private final Retention retention;
-    private final MissedEvents missed;
+    private final StatusEvents statusEvents;
     private long seconds;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("history-housekeeping").daemon().factory());
@@ -45,7 +45,7 @@ class Housekeeping {
         this.register = new NodeTableSync(database);
         this.servers = new ServerSamples(database);
         this.retention = new Retention(database, partitions, Retention.of(config));
-        this.missed = new MissedEvents(database, fleet);
+        this.statusEvents = new StatusEvents(database, fleet);
     }
 
     static void validate(@Observes SettingsCheck.Requested check, HistoryConfig config) {
@@ -54,7 +54,7 @@ class Housekeeping {
 
     void start(@Observes StartupEvent started) {
         every(1, TimeUnit.SECONDS, this::register);
-        every(5, TimeUnit.SECONDS, missed::restore);
+        every(5, TimeUnit.SECONDS, statusEvents::restore);
         every(5, TimeUnit.SECONDS, this::rollUp);
         every(30, TimeUnit.SECONDS, () -> servers.sync(fleet.now(), fleet.instant()));
         every(30, TimeUnit.SECONDS, () -> retention.adaptToSampleRate(fleet.now(), fleet.instant()));

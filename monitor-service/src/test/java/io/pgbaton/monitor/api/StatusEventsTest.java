@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @QuarkusTest
 @QuarkusTestResource(SharedKafkaAndHistory.class)
 @Tag("monitor")
-class MissedEventsTest extends MonitorApiTestBase {
+class StatusEventsTest extends MonitorApiTestBase {
 
     @Inject
     @SuppressWarnings("NullAway.Init")

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 
 /// Restores the events that a cluster's status depends on. A monitor that starts reads only the end of the events
 /// topic, so it can miss the cause of an outage that began earlier.
-final class MissedEvents {
+final class StatusEvents {
 
     private final HistoryDatabase database;
     private final LiveFleet fleet;
     /// The history stores a cluster's events in order, but it can lag. Each run therefore continues after the last.
     private final Map<ClusterId, Instant> readUntil = new HashMap<>();
 
-    MissedEvents(HistoryDatabase database, LiveFleet fleet) {
+    StatusEvents(HistoryDatabase database, LiveFleet fleet) {
         this.database = database;
         this.fleet = fleet;
     }
@@ -41,7 +41,7 @@ final class MissedEvents {
             return;
         }
         List<ClusterEvent> events = database.transact(connection -> EventTable.newestOfEachKind(connection, wanted));
-        events.forEach(event -> readUntil.merge(event.cluster(), event.order(), MissedEvents::later));
+        events.forEach(event -> readUntil.merge(event.cluster(), event.order(), StatusEvents::later));
         events.stream().filter(MonitoredCluster::affectsStatus).forEach(fleet::restore);
     }
 
