@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,9 @@ class RestoreAcrossFailoversTest {
         TestNode third = cluster.standby(3);
         first.server.execute("CREATE TABLE t (n int)");
         backups.take();
+        // pgBackRest restores only a backup that ended before the target, and compares whole seconds.
+        long ended = Instant.now().getEpochSecond();
+        await("the next second").until(() -> Instant.now().getEpochSecond() > ended);
 
         Files.createFile(down);
         fillSegment(first, 1);
