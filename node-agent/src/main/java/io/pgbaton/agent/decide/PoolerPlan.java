@@ -45,10 +45,11 @@ public sealed interface PoolerPlan {
         }
     }
 
-    /// Whether the pools will probably have to be reset soon.
-    static boolean isFailingOver(ClusterView view) {
-        return (view.phase() instanceof Phase.Freezing freezing && freezing.switchover() == null)
-                || (view.phase() instanceof Phase.Promoting promoting && promoting.switchover() == null);
+    /// Whether clients will probably be waiting for the next commands to PgBouncer.
+    static boolean isChangingPrimary(ClusterView view) {
+        return view.phase() instanceof Phase.Stopping
+                || view.phase() instanceof Phase.Freezing
+                || view.phase() instanceof Phase.Promoting;
     }
 
     /// The former primary's lease has ended in that case, so no client can write through the old route.

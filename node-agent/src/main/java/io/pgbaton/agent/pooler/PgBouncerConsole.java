@@ -35,7 +35,7 @@ final class PgBouncerConsole {
         return databases.stream().map(name -> verb + " \"" + name + "\"").toList();
     }
 
-    /// Logs in ahead of a reset, because a login takes longer than all of its commands.
+    /// Logs in in advance, because a login takes longer than all of its commands.
     void openSession() throws IOException {
         if (session == null) {
             session = new PsqlSession(programs.start(psqlCommand()));

@@ -104,7 +104,7 @@ public final class PgBouncerControl implements Runnable {
         ClusterView view = decisions.log().view();
         PoolerPlan plan = PoolerPlan.of(view, new PoolerPlan.History(pausingFor, pausedMillis(), resumedFor));
         try {
-            if (PoolerPlan.isFailingOver(view)) {
+            if (PoolerPlan.isChangingPrimary(view)) {
                 console.openSession();
             }
             switch (plan) {
@@ -119,7 +119,7 @@ public final class PgBouncerControl implements Runnable {
                 report(Optional.of(String.valueOf(e.getMessage())));
             }
         }
-        if (!PoolerPlan.isFailingOver(view)) {
+        if (!PoolerPlan.isChangingPrimary(view)) {
             console.closeSession();
         }
         return plan instanceof PoolerPlan.PauseClients && pausedFor == null;
