@@ -25,14 +25,21 @@ public final class KeeperProcess {
             Logs.configure(new AgentConfig.Logging("ERROR", Optional.empty()));
             Optional<FleetTls> tls = config.local().credentials().map(FleetTls::new);
             tls.ifPresent(fleetTls -> fleetTls.schedule(new Scheduler()));
-            new LeaseKeeper(config, tls, LeaseRenewals.Renewer.KEEPER)
-                    .runWhile(() -> ProcessHandle.current()
-                            .parent()
-                            .filter(parent -> parent.pid() == guard)
-                            .isPresent());
+            LeaseKeeper keeper = new LeaseKeeper(config, tls, LeaseRenewals.Renewer.KEEPER);
+            keeper.runWhile(() -> isChildOf(guard) && !keeper.hasRenewed());
+            // Startup leaves more garbage than the keeper has live data.
+            System.gc();
+            keeper.runWhile(() -> isChildOf(guard));
         } catch (AgentConfigException | StateFileException e) {
             System.err.println("pgbaton-keeper: " + e.getMessage());
             System.exit(1);
         }
+    }
+
+    private static boolean isChildOf(long guard) {
+        return ProcessHandle.current()
+                .parent()
+                .filter(parent -> parent.pid() == guard)
+                .isPresent();
     }
 }
