@@ -20,6 +20,7 @@ import io.pgbaton.agent.hooks.RoleHooks;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.http.PrimaryCheck;
 import io.pgbaton.agent.http.RoutingState;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.lease.LeaseAfterRestart;
@@ -34,6 +35,7 @@ import io.pgbaton.agent.peer.ActiveAgentCheck;
 import io.pgbaton.agent.peer.GrantClient;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.PeerQuery;
+import io.pgbaton.agent.peer.PrimaryRelay;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
 import io.pgbaton.agent.pooler.PgBouncerControl;
@@ -222,6 +224,10 @@ final class Agent implements AutoCloseable {
                         directory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
+                        new PrimaryCheck.Routing(
+                                heartbeats::awaitNext,
+                                new PrimaryRelay(peers, this::knownView, durable::current)::isPrimary,
+                                probes.advertised()),
                         decisions::votesFor,
                         Optional.of(new TermExchange(server, cluster)::respond),
                         Map.of(

@@ -12,6 +12,7 @@ import io.pgbaton.agent.health.StorageCheck;
 import io.pgbaton.agent.health.WriteProbe;
 import io.pgbaton.agent.move.Assignments;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.AdvertisedPrimary;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.EnglishLogRetry;
 import io.pgbaton.agent.postgres.InheritedSettings;
@@ -35,6 +36,7 @@ final class ServerProbes {
     private final WriteProbe writes;
     private final ConninfoProbe conninfo;
     private final StartSettings startSettings;
+    private final AdvertisedPrimary advertised = new AdvertisedPrimary();
 
     ServerProbes(
             PreparedAgent prepared, StateDirectory state, Assignments assignments, Supplier<PolicyOverrides> policy) {
@@ -48,8 +50,8 @@ final class ServerProbes {
                 prepared.guard().<ServerStarter>map(guard -> guard).orElse(programs),
                 processes,
                 () -> files.configured("lc_messages"));
-        LocalPostgres postgres =
-                new LocalPostgres(config, directory, processes, programs, startSettings.recording(starter));
+        LocalPostgres postgres = new LocalPostgres(
+                config, directory, processes, programs, advertised.delaying(startSettings.recording(starter)));
         Observer observer = new Observer(
                 directory,
                 processes,
@@ -71,6 +73,10 @@ final class ServerProbes {
 
     ServerContext server() {
         return server;
+    }
+
+    AdvertisedPrimary advertised() {
+        return advertised;
     }
 
     ServerProblemDetector troubles() {

@@ -49,6 +49,7 @@ public final class AgentHttp implements AutoCloseable {
             DataDirectory directory,
             LeaseState leases,
             Reachability reachability,
+            PrimaryCheck.Routing routing,
             Predicate<Term> votesFor,
             Optional<Function<TermMessage.Request, TermMessage.Response>> consent,
             Map<String, PeerQuery.Handler> queries) {}

@@ -85,7 +85,8 @@ final class PatroniHealth {
                 || status.view().primary().isEmpty()
                 || (status.view().phase() instanceof Phase.Promoting promoting
                         && promoting.cause() == Reason.PRIMARY_REGISTERED);
-        return writable && chosen && !fenced && (unregistered || status.lease().held());
+        // The lease takes precedence, because a restarted agent sees past views while it reads the decision log.
+        return writable && !fenced && (status.lease().held() || (unregistered && chosen));
     }
 
     static boolean isReplica(AgentNodeStatus status, String maximumLag) {

@@ -20,6 +20,7 @@ final class PeerRoutes implements WebRoutes {
     private final GrantEndpoint grants;
     private final WalTailEndpoint tail;
     private final ReachabilityEndpoint reach;
+    private final PrimaryCheck primary;
 
     PeerRoutes(AgentConfig config, AgentHttp.Sources sources) {
         this.config = config;
@@ -27,6 +28,7 @@ final class PeerRoutes implements WebRoutes {
         this.grants = new GrantEndpoint(config, sources.leases(), sources.votesFor());
         this.tail = new WalTailEndpoint(config, sources.directory());
         this.reach = new ReachabilityEndpoint(sources.reachability());
+        this.primary = new PrimaryCheck(sources.nodeStatus(), sources.routing());
     }
 
     /// A grant can block while a promise is written to disk.
@@ -69,6 +71,7 @@ final class PeerRoutes implements WebRoutes {
         AgentNodeStatus status = sources.nodeStatus().get();
         return switch (request.path()) {
             case PublicRoutes.LIVENESS -> WebResponse.json(200, PatroniResponses.brief(status));
+            case PrimaryCheck.PATH -> WebResponse.text(primary.passesRelayed() ? 200 : 503, "");
             case PublicRoutes.NODE -> WebResponse.json(200, status);
             case PublicRoutes.REACH -> reach.handle(request);
             case WalTailRequest.PATH -> tail.handle(request, status.heartbeat());

@@ -26,6 +26,7 @@ final class PublicRoutes implements WebRoutes {
     private final AgentHttp.Sources sources;
     private final StandbyLag lag;
     private final ReachabilityEndpoint reach;
+    private final PrimaryCheck primary;
     private final boolean open;
     private final Set<MetricDialect> dialects;
 
@@ -33,13 +34,14 @@ final class PublicRoutes implements WebRoutes {
         this.lag = lag;
         this.sources = sources;
         this.reach = new ReachabilityEndpoint(sources.reachability());
+        this.primary = new PrimaryCheck(sources.nodeStatus(), sources.routing());
         this.open = open;
         this.dialects = dialects;
     }
 
     @Override
     public boolean mayBlock(WebRequest request) {
-        return request.path().equals(REACH) || request.path().equals("/cluster");
+        return request.path().equals(REACH) || request.path().equals("/cluster") || PrimaryCheck.mayBlock(request);
     }
 
     @Override
@@ -47,12 +49,18 @@ final class PublicRoutes implements WebRoutes {
         if (!METHODS.contains(request.method())) {
             return WebResponse.text(405, "");
         }
+        Optional<Boolean> routed;
+        try {
+            routed = request.path().equals(PrimaryCheck.PATH) ? Optional.of(primary.passes(request)) : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return WebResponse.json(400, Map.of("error", String.valueOf(e.getMessage())));
+        }
         AgentNodeStatus status = lag.status();
         boolean authorized = open
                 || request.caller()
                         .filter(identity -> canView(identity, status.heartbeat().cluster()))
                         .isPresent();
-        Optional<Boolean> healthy = PatroniHealth.check(status, request);
+        Optional<Boolean> healthy = routed.or(() -> PatroniHealth.check(status, request));
         if (healthy.isPresent()) {
             return health(status, healthy.get(), authorized);
         }

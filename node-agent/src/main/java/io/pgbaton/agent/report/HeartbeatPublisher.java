@@ -124,6 +124,14 @@ public final class HeartbeatPublisher implements Runnable {
         return last;
     }
 
+    /// Waits up to `millis` for a heartbeat other than `seen`. May return early.
+    @SuppressWarnings("WaitNotInLoop") // the caller is a loop
+    public synchronized void awaitNext(Heartbeat seen, long millis) throws InterruptedException {
+        if (last.equals(seen)) {
+            wait(millis);
+        }
+    }
+
     public NodeDescribed described() {
         return description.of(sources.observation().get());
     }
@@ -147,6 +155,7 @@ public final class HeartbeatPublisher implements Runnable {
         last = heartbeat;
         lastBeat = System.nanoTime();
         reports.report(heartbeat);
+        notifyAll();
         AgentReport agent = sources.details().agent();
         if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos() || !Objects.equals(agent, describedAgent)) {
             describedAgent = agent;

@@ -11,14 +11,17 @@ import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.http.AgentHttp;
 import io.pgbaton.agent.http.AgentLeaseStatus;
 import io.pgbaton.agent.http.AgentNodeStatus;
+import io.pgbaton.agent.http.PrimaryCheck;
 import io.pgbaton.agent.http.RoutingState;
 import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.kafka.AgentProducer;
 import io.pgbaton.agent.kafka.DecisionReader;
 import io.pgbaton.agent.lease.FreezeReply;
 import io.pgbaton.agent.peer.PeerHttp;
+import io.pgbaton.agent.peer.PrimaryRelay;
 import io.pgbaton.agent.peer.PrimaryWatch;
 import io.pgbaton.agent.peer.Reachability;
+import io.pgbaton.agent.postgres.AdvertisedPrimary;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.report.HeartbeatPublisher;
@@ -106,6 +109,10 @@ public final class Witness implements AutoCloseable {
                         unusedDirectory,
                         leases,
                         new Reachability(config, peers, decisions, leases),
+                        new PrimaryCheck.Routing(
+                                heartbeats::awaitNext,
+                                new PrimaryRelay(peers, () -> decisions.log().view(), durable::current)::isPrimary,
+                                new AdvertisedPrimary()),
                         decisions::votesFor,
                         Optional.empty(),
                         Map.of()));

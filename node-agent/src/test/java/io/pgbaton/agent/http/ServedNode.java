@@ -7,6 +7,7 @@ import io.pgbaton.agent.kafka.AgentKafka;
 import io.pgbaton.agent.peer.GrantMessage;
 import io.pgbaton.agent.peer.PeerHttp;
 import io.pgbaton.agent.peer.Reachability;
+import io.pgbaton.agent.postgres.AdvertisedPrimary;
 import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
@@ -75,6 +76,8 @@ final class ServedNode implements AutoCloseable {
                         new DataDirectory(directory.resolve("data")),
                         leases,
                         new Reachability(config, new PeerHttp(config, tls), decisions, leases),
+                        new PrimaryCheck.Routing(
+                                (_, millis) -> Thread.sleep(millis), _ -> false, new AdvertisedPrimary()),
                         decisions::votesFor,
                         Optional.empty(),
                         Map.of()));
