@@ -7,7 +7,14 @@ import io.pgbaton.cli.session.ClusterSelector;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.Session;
 import io.pgbaton.cli.session.Verb;
+import io.pgbaton.contracts.conf.Units;
+import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.fleet.FleetSelector;
+import io.pgbaton.contracts.policy.PolicySetting;
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "connect-info",
         description = {
-            "Prints the libpq and JDBC connection strings of a cluster, an HAProxy configuration and Consul service definitions. They stay valid after a failover. Print them again after you add or remove a node."
+            "Prints the libpq and JDBC connection strings of a cluster, an HAProxy configuration and Consul service definitions. They stay valid after a failover. Print them again after you add or remove a node, or change the lease."
         },
         footer = {
             "",
@@ -27,6 +34,8 @@ import picocli.CommandLine.Option;
             "  pgbaton cluster connect-info orders --format haproxy"
         })
 public final class ClusterConnectInfoCommand implements Verb {
+
+    private static final Duration DEFAULT_LEASE = Duration.ofSeconds(3);
 
     private enum Format {
         LIBPQ,
@@ -71,7 +80,8 @@ public final class ClusterConnectInfoCommand implements Verb {
         if (json && format != null) {
             throw CommandFailed.badConfig("--json and --format cannot be used together");
         }
-        ConnectInfo info = ConnectInfo.of(session.failover().view(cluster.required(session)), database, port, caFile);
+        ClusterView view = session.failover().view(cluster.required(session));
+        ConnectInfo info = ConnectInfo.of(view, lease(session, view), database, port, caFile);
         if (json) {
             session.printJson(info);
         } else if (format != null) {
@@ -82,6 +92,16 @@ public final class ClusterConnectInfoCommand implements Verb {
             }
         }
         return ExitCode.SUCCESS;
+    }
+
+    /// The service lists no policy for a cluster without a primary.
+    private static Duration lease(Session session, ClusterView view) {
+        return session.failover().policies(new FleetSelector(view.cluster().name(), Map.of(), null)).stream()
+                .flatMap(policy -> policy.settings().stream())
+                .filter(setting -> setting.name().equals(PolicySetting.LEASE.word()))
+                .flatMap(setting -> Optional.ofNullable(setting.value()).flatMap(Units::duration).stream())
+                .findFirst()
+                .orElse(DEFAULT_LEASE);
     }
 
     private static String text(ConnectInfo info, Format format) {

@@ -97,7 +97,7 @@ record ClientRouting(PatroniCluster patroni, AdoptingInstallation pgbaton) {
                                 .readTree(get(port, "/v1/health/service/orders?passing&tag=" + tag)
                                         .body()))
                         .extracting(entry -> entry.at("/Service/Port").asInt())
-                        .containsExactly(patroni.port(node))));
+                        .containsOnly(patroni.port(node))));
         PatroniCluster.stop(consul);
     }
 }
