@@ -43,6 +43,7 @@ class ControlHostsTest {
             for (String host : ControlPlane.HOSTS) {
                 control.lose(host);
             }
+            control.restartInTurn();
             control.restartKafkaWithOtherQuorum();
             control.losePowerTogether();
         }

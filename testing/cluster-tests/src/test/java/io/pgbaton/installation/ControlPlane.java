@@ -106,6 +106,19 @@ record ControlPlane(DebianHosts hosts) {
         }
     }
 
+    /// Reboots one host at a time. No server may restart or change its role, and no write may fail.
+    void restartInTurn() throws IOException {
+        OrdersCluster orders = new OrdersCluster(hosts);
+        String before = orders.state();
+        for (String host : HOSTS) {
+            hosts.shutDown(host);
+            hosts.boot(host);
+            awaitRedundancy(host);
+        }
+        orders.awaitHealthy("control");
+        assertThat(orders.state()).isEqualTo(before);
+    }
+
     /// Only the first two hosts return, although the third was the last that the clients knew.
     void restartKafkaWithOtherQuorum() throws IOException {
         OrdersCluster orders = new OrdersCluster(hosts);

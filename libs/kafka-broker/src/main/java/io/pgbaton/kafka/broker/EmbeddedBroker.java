@@ -1,5 +1,6 @@
 package io.pgbaton.kafka.broker;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import kafka.server.KafkaConfig;
@@ -12,6 +13,18 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /// An Apache Kafka broker and controller in KRaft mode, which stops with this JVM.
 public final class EmbeddedBroker {
+
+    /// Where a control host differs from Kafka's defaults, unless its `kafka.properties` has the setting.
+    public static final Map<String, String> DEFAULTS = Map.ofEntries(
+            // Moving leaders back to a returned broker would interrupt the heartbeats a second time.
+            Map.entry("auto.leader.rebalance.enable", "false"),
+            // A broker looks for the new controller only after a request to the lost one has timed out.
+            Map.entry("controller.socket.timeout.ms", "10000"),
+            // No failover is possible until a lost broker's partitions and a lost failover service's clusters have
+            // moved. A false alarm only pauses Kafka, which the peer route covers (rule L2).
+            Map.entry("broker.session.timeout.ms", "3000"),
+            Map.entry("broker.heartbeat.interval.ms", "500"),
+            Map.entry("group.min.session.timeout.ms", "3000"));
 
     private final KafkaRaftServer server;
 
@@ -41,10 +54,7 @@ public final class EmbeddedBroker {
         try {
             Properties settings = Utils.loadProps(arguments[0]);
             settings.putIfAbsent(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, WatchedStores.class.getName());
-            // Moving leaders back to a returned broker would interrupt the heartbeats a second time.
-            settings.putIfAbsent("auto.leader.rebalance.enable", "false");
-            // A broker looks for the new controller only after a request to the lost one has timed out.
-            settings.putIfAbsent("controller.socket.timeout.ms", "10000");
+            DEFAULTS.forEach(settings::putIfAbsent);
             EmbeddedBroker broker = new EmbeddedBroker(
                     settings, Objects.requireNonNull(settings.getProperty("cluster.id"), "cluster.id is not set"));
             broker.start();

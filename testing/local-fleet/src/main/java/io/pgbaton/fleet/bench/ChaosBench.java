@@ -81,6 +81,11 @@ final class ChaosBench implements Runnable {
             description = "add a configuration line to every agent, such as lease=1s")
     private List<String> agent = List.of();
 
+    @Option(
+            names = "--control-hosts",
+            description = "give the brokers the settings of pgbaton's control hosts instead of Kafka's defaults")
+    private boolean controlHosts;
+
     @Option(names = "--insecure", description = "disable certificates, signatures and TLS")
     private boolean insecure;
 
@@ -110,6 +115,9 @@ final class ChaosBench implements Runnable {
             return;
         }
         FleetSpec spec = FleetSpec.of(!insecure, agent);
+        if (controlHosts) {
+            spec = spec.onControlHosts();
+        }
         if (upgradeFrom != null) {
             spec = spec.upgradingFrom(upgradeFrom.toAbsolutePath());
         }

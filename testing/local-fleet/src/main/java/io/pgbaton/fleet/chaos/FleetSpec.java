@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param postgres the PostgreSQL version, if it is not the installed one
 /// @param olderVersion the unpacked distribution for [FleetLayout#OLDER_VERSION] and [FleetLayout#MIXED_AGENTS]
 /// @param diskMegabytes the size of each disk of [FleetNeed#DISKS]
+/// @param controlHosts whether the brokers have the settings of a control host instead of Kafka's defaults
 public record FleetSpec(
         boolean secured,
         List<String> agentLines,
@@ -24,25 +25,47 @@ public record FleetSpec(
         List<String> postgresLines,
         Optional<PostgresBinaries> postgres,
         Optional<Path> olderVersion,
-        long diskMegabytes) {
+        long diskMegabytes,
+        boolean controlHosts) {
     private static final long DEFAULT_DISK_MEGABYTES = 600;
 
     public static FleetSpec of(boolean secured, List<String> agentLines) {
         return new FleetSpec(
-                secured, agentLines, List.of(), List.of(), Optional.empty(), Optional.empty(), DEFAULT_DISK_MEGABYTES);
+                secured,
+                agentLines,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                DEFAULT_DISK_MEGABYTES,
+                false);
     }
 
     public FleetSpec withPostgres(PostgresBinaries binaries, String... lines) {
         return new FleetSpec(
-                secured, agentLines, failoverLines, List.of(lines), Optional.of(binaries), olderVersion, diskMegabytes);
+                secured,
+                agentLines,
+                failoverLines,
+                List.of(lines),
+                Optional.of(binaries),
+                olderVersion,
+                diskMegabytes,
+                controlHosts);
     }
 
     public FleetSpec withFailoverLine(String line) {
-        return new FleetSpec(secured, agentLines, List.of(line), postgresLines, postgres, olderVersion, diskMegabytes);
+        return new FleetSpec(
+                secured, agentLines, List.of(line), postgresLines, postgres, olderVersion, diskMegabytes, controlHosts);
     }
 
     public FleetSpec withDisks(long megabytes) {
-        return new FleetSpec(secured, agentLines, failoverLines, postgresLines, postgres, olderVersion, megabytes);
+        return new FleetSpec(
+                secured, agentLines, failoverLines, postgresLines, postgres, olderVersion, megabytes, controlHosts);
+    }
+
+    public FleetSpec onControlHosts() {
+        return new FleetSpec(
+                secured, agentLines, failoverLines, postgresLines, postgres, olderVersion, diskMegabytes, true);
     }
 
     public FleetSpec upgradingFrom(Path directory) {
@@ -51,7 +74,14 @@ public record FleetSpec(
                     + ": it has no bin/pgbaton-agent. Specify an unpacked distribution.");
         }
         return new FleetSpec(
-                secured, agentLines, failoverLines, postgresLines, postgres, Optional.of(directory), diskMegabytes);
+                secured,
+                agentLines,
+                failoverLines,
+                postgresLines,
+                postgres,
+                Optional.of(directory),
+                diskMegabytes,
+                controlHosts);
     }
 
     /// The loopback fleet is always secured, because its scenarios test the security features.

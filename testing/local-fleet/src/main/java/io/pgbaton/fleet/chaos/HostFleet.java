@@ -155,6 +155,9 @@ public final class HostFleet implements AutoCloseable {
     }
 
     private void provide(Set<FleetNeed> needs, FleetSpec spec, FleetPlan plan, FleetDirectory folder) {
+        if (spec.controlHosts()) {
+            TestDirectories.create(folder.controlHostsMarker());
+        }
         if (needs.contains(FleetNeed.DISKS)) {
             for (NodePlan node : plan.nodes()) {
                 disks.put(

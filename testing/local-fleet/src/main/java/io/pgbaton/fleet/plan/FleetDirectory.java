@@ -92,6 +92,11 @@ public record FleetDirectory(Path root) {
         return root.resolve("kafka-" + number);
     }
 
+    /// If this directory exists, the brokers have the settings of a control host instead of Kafka's defaults.
+    public Path controlHostsMarker() {
+        return root.resolve("control-hosts");
+    }
+
     public Path history() {
         return root.resolve("history");
     }

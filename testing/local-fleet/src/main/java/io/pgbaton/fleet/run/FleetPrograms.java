@@ -11,6 +11,7 @@ import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.process.DaemonCommand;
 import io.pgbaton.fleet.sink.SinkMain;
+import io.pgbaton.kafka.broker.EmbeddedBroker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,9 +31,12 @@ public record FleetPrograms(Installation installation, FleetDirectory folder, Fl
                         id, plan.addresses().broker(id), plan.brokerPort(id), plan.controllerPort(id)))
                 .toList();
         Path home = folder.broker(number);
-        Map<String, String> security =
-                plan.secured() ? KafkaTls.in(folder.serverCredentials(home)).broker() : Map.of();
-        BrokerSettings settings = new BrokerSettings(home, all.get(number - 1), all, security);
+        Map<String, String> overrides = new HashMap<>(
+                plan.secured() ? KafkaTls.in(folder.serverCredentials(home)).broker() : Map.of());
+        if (Files.exists(folder.controlHostsMarker())) {
+            overrides.putAll(EmbeddedBroker.DEFAULTS);
+        }
+        BrokerSettings settings = new BrokerSettings(home, all.get(number - 1), all, overrides);
         List<String> command =
                 new BrokerLaunch(settings).prepare(installation.fleetJars(), BrokerLaunch.Lifetime.ON_ITS_OWN);
         return new DaemonCommand(command, Map.of(), brokerLog(number));
