@@ -38,26 +38,6 @@ skip_passed_shards() {
     exit 0
 }
 
-# Installs the packages from $2 on unless the program $1 exists. Without it, the report lists the skipped tests.
-want_package() {
-    command -v "$1" >/dev/null || ! can_install || install_packages "${@:2}" || true
-}
-
-# Debian has no Consul package.
-find_patroni_programs() {
-    local program consul_home
-    want_package patroni patroni python3-etcd
-    want_package etcd etcd-server
-    want_package /usr/sbin/haproxy haproxy
-    consul_home=$(conda_home consul)
-    PATH=$PATH:$consul_home/bin
-    command -v consul >/dev/null || ! command -v micromamba >/dev/null ||
-        micromamba create -y -q -p "$consul_home" --override-channels -c conda-forge consul </dev/null
-    for program in patroni etcd /usr/sbin/haproxy consul; do
-        command -v "$program" >/dev/null || refuse "the patroni shard requires $program: install it"
-    done
-}
-
 find_test_programs() {
     if [ -n "$postgres" ]; then
         use_major "$postgres"
@@ -79,7 +59,8 @@ find_test_programs() {
     want_gnupg
     want_package cc gcc libc6-dev
     ! is_selected notifier || find_python_kafka
-    ! is_selected patroni || find_patroni_programs
+    ! is_selected patroni || find_patroni
+    ! { is_selected patroni || is_selected chaos-routine; } || find_routers
     ! is_selected automation || want_package rpm rpm
     if is_selected containers; then
         say "The container tests need Docker. If it is not running, it is installed and started for these tests."

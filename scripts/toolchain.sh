@@ -37,6 +37,11 @@ install_packages() {
     rm -f "$log"
 }
 
+# Installs the packages from $2 on unless the program $1 exists. Without it, the report lists the skipped tests.
+want_package() {
+    command -v "$1" >/dev/null || ! can_install || install_packages "${@:2}" || true
+}
+
 # The feature release of the JDK in $1, from its `release` file: starting the JVM to ask would cost half a second.
 java_release() {
     [ -x "$1/bin/javac" ] && [ -r "$1/release" ] &&
@@ -354,6 +359,30 @@ find_pgbouncer() {
         return
     fi
     refuse "PgBouncer not found in PATH or /usr/sbin: install the package pgbouncer"
+}
+
+# Finds or installs Patroni, and the etcd and HAProxy that it is tested and measured with.
+find_patroni() {
+    local program
+    want_package patroni patroni python3-etcd
+    want_package etcd etcd-server
+    want_package /usr/sbin/haproxy haproxy
+    for program in patroni etcd /usr/sbin/haproxy; do
+        command -v "$program" >/dev/null || refuse "$program is required: install it"
+    done
+}
+
+# Finds or installs HAProxy and Consul. Debian has no Consul package. Requires postgres-versions.sh.
+find_routers() {
+    local program consul_home
+    want_package /usr/sbin/haproxy haproxy
+    consul_home=$(conda_home consul)
+    PATH=$PATH:$consul_home/bin
+    command -v consul >/dev/null || ! command -v micromamba >/dev/null ||
+        micromamba create -y -q -p "$consul_home" --override-channels -c conda-forge consul </dev/null
+    for program in /usr/sbin/haproxy consul; do
+        command -v "$program" >/dev/null || refuse "$program is required: install it"
+    done
 }
 
 # A container engine with Compose 2, and what makes images where none can be pulled. Without it the tests of containers

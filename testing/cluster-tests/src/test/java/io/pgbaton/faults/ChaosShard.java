@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.fleet.chaos.FleetLayout;
+import io.pgbaton.fleet.chaos.FleetNeed;
 import io.pgbaton.fleet.chaos.Scenario;
 import io.pgbaton.fleet.chaos.ScenarioResult;
 import io.pgbaton.fleet.chaos.scenario.ScenarioCatalog;
@@ -47,7 +48,10 @@ enum ChaosShard {
 
                     default -> FAULTS;
                 };
-            case ROUTING -> scenario.name().startsWith("switchover-") ? SWITCHOVER : FEATURES;
+            case ROUTING ->
+                scenario.needs().contains(FleetNeed.ROUTERS)
+                        ? ROUTINE
+                        : scenario.name().startsWith("switchover-") ? SWITCHOVER : FEATURES;
             case CONTROL_PLANE, TAKEOVERS, DISKS_AND_CLOCKS -> FAULTS;
             case SWITCHOVERS -> SWITCHOVER;
             case MISTAKES -> MISTAKES;

@@ -1,5 +1,6 @@
 package io.pgbaton.fleet.chaos;
 
+import io.pgbaton.fleet.client.ClientSetup;
 import io.pgbaton.fleet.client.PgBouncer;
 import io.pgbaton.fleet.hosts.Disk;
 import io.pgbaton.fleet.hosts.WallClock;
@@ -8,6 +9,8 @@ import java.util.Optional;
 /// An addition to a [FleetLayout] that some scenarios require and the others tolerate.
 public enum FleetNeed {
     POOLER,
+    /// HAProxy and Consul.
+    ROUTERS,
     /// Agents that run `pgbaton-vip` for [HostFleet#VIRTUAL_IP].
     VIRTUAL_IP,
     /// A dedicated disk for every node.
@@ -22,6 +25,8 @@ public enum FleetNeed {
         return switch (this) {
             case POOLER ->
                 PgBouncer.program().isPresent() ? Optional.empty() : Optional.of("PgBouncer is not installed");
+            case ROUTERS ->
+                ClientSetup.hasRouters() ? Optional.empty() : Optional.of("HAProxy or Consul is not installed");
             case DISKS -> Disk.missing();
             case CLOCKS -> WallClock.missing();
             case VIRTUAL_IP, MONITOR -> Optional.empty();

@@ -20,10 +20,14 @@ public record SurvivingRows(String node, Set<Long> ids) {
     }
 
     public static SurvivingRows on(NodePlan node, ServerClient servers) {
+        return on(node, servers, WriteClient.TABLE);
+    }
+
+    public static SurvivingRows on(NodePlan node, ServerClient servers, String table) {
         Set<Long> ids = new HashSet<>();
         try (Connection connection = servers.connect(node, Secrets.APP, Secrets.APP);
                 Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT id FROM writes")) {
+                ResultSet rows = statement.executeQuery("SELECT id FROM " + table)) {
             while (rows.next()) {
                 ids.add(rows.getLong(1));
             }

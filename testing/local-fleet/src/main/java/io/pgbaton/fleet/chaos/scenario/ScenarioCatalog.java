@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public enum ScenarioCatalog {
     /// Faults of servers, agents, hosts and the network.
     HOSTS,
-    /// Clients that reach the primary through a virtual IP address or PgBouncer.
+    /// Clients that reach the primary through a virtual IP address, PgBouncer, HAProxy or Consul.
     ROUTING,
     SWITCHOVERS,
     MISTAKES,
@@ -36,7 +36,10 @@ public enum ScenarioCatalog {
             case ROUTING ->
                 on(
                         FleetLayout.STANDARD,
-                        List.of(List.of(VirtualIpScenario.SCENARIO), needing(FleetNeed.POOLER, PoolerScenarios.all())));
+                        List.of(
+                                List.of(VirtualIpScenario.SCENARIO),
+                                needing(FleetNeed.POOLER, PoolerScenarios.all()),
+                                needing(FleetNeed.ROUTERS, RoutingScenarios.all())));
             case SWITCHOVERS ->
                 on(
                         FleetLayout.STANDARD,
