@@ -69,6 +69,7 @@
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
+    <hikaricp.version>7.0.2</hikaricp.version>
     <htmx.version>2.0.10</htmx.version>
     <htmx-sse.version>2.2.2</htmx-sse.version>
     <uplot.version>1.6.30</uplot.version>
@@ -220,6 +221,11 @@
         <groupId>com.standardwebhooks</groupId>
         <artifactId>standardwebhooks</artifactId>
         <version>${standardwebhooks.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

@@ -6,8 +6,8 @@ import io.pgbaton.fleet.chaos.Expectation;
 import io.pgbaton.fleet.chaos.FleetLayout;
 import io.pgbaton.fleet.chaos.FleetSpec;
 import io.pgbaton.fleet.chaos.HostFleet;
+import io.pgbaton.fleet.chaos.PgbenchDatabase;
 import io.pgbaton.fleet.client.Median;
-import io.pgbaton.fleet.postgres.PostgresBinaries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,14 +38,7 @@ record LoadedRounds(int rounds, boolean secured, Optional<Path> logs, ConsoleOut
 
     List<FailoverRow> rows() {
         Map<LoadedFault, List<LoadedSample>> samples = new EnumMap<>(LoadedFault.class);
-        // pgbench_history stores local times.
-        FleetSpec spec = FleetSpec.of(secured, List.of())
-                .withPostgres(
-                        PostgresBinaries.find(),
-                        "shared_buffers = '1GB'",
-                        "max_wal_size = '1GB'",
-                        "wal_keep_size = '1GB'",
-                        "timezone = 'UTC'");
+        FleetSpec spec = PgbenchDatabase.tuned(FleetSpec.of(secured, List.of()));
         for (int round = 1; round <= rounds; round++) {
             String name = "loaded-" + round;
             try (HostFleet hosts = HostFleet.start(

@@ -9,6 +9,7 @@ import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.chaos.ClientObserver;
 import io.pgbaton.fleet.chaos.HostFleet;
 import io.pgbaton.fleet.chaos.PgbenchDatabase;
+import io.pgbaton.fleet.chaos.PgbenchLoad;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
@@ -19,20 +20,17 @@ import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.Host;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /// Measures each [LoadedFault] once while pgbench runs at full speed. The fleet is unusable afterward.
 final class LoadedSeries implements AutoCloseable {
@@ -50,7 +48,7 @@ final class LoadedSeries implements AutoCloseable {
     private final PgbenchDatabase database;
     private final ClusterPlan cluster;
     private final FailoverApi failover;
-    private @Nullable Process pgbench;
+    private final PgbenchLoad pgbench;
 
     private LoadedSeries(HostFleet hosts) {
         this.hosts = hosts;
@@ -58,6 +56,7 @@ final class LoadedSeries implements AutoCloseable {
         this.database = new PgbenchDatabase(fleet);
         this.cluster = database.cluster();
         this.failover = new FailoverApi(fleet.login());
+        this.pgbench = new PgbenchLoad(hosts);
     }
 
     static Map<LoadedFault, LoadedSample> measureOn(HostFleet hosts, ConsoleOutput console) {
@@ -70,7 +69,7 @@ final class LoadedSeries implements AutoCloseable {
         database.fill(PgbenchDatabase.DEFAULT_MEGABYTES, console);
         Map<LoadedFault, LoadedSample> samples = new EnumMap<>(LoadedFault.class);
         NodePlan primary = fleet.servers().requirePrimary(cluster);
-        restartPgbench(primary);
+        pgbench.restartOn(primary);
         for (LoadedFault fault : LoadedFault.values()) {
             if (fault.baseline().isPresent()) {
                 failover.rearm(cluster);
@@ -95,9 +94,7 @@ final class LoadedSeries implements AutoCloseable {
 
     @Override
     public void close() {
-        if (pgbench != null) {
-            pgbench.destroyForcibly();
-        }
+        pgbench.close();
     }
 
     /// The guard and the agent would fence a server that is writable without a lease.
@@ -126,7 +123,7 @@ final class LoadedSeries implements AutoCloseable {
                 Duration.ofMillis(10),
                 () -> !writtenNode(observer).equals(old));
         NodePlan primary = writtenNode(observer);
-        restartPgbench(primary);
+        pgbench.restartOn(primary);
         long wholeMillis = 0;
         if (fault != LoadedFault.SCRIPTED_IMMEDIATE) {
             restoreStandbys(fault, old, primary);
@@ -203,30 +200,6 @@ final class LoadedSeries implements AutoCloseable {
     private NodePlan writtenNode(ClientObserver observer) {
         return fleet.plan()
                 .node(cluster.name() + "/" + observer.writer().log().getLast().node());
-    }
-
-    /// pgbench does not reconnect, and would wait for a lost host indefinitely.
-    private void restartPgbench(NodePlan primary) {
-        close();
-        List<String> command = new ArrayList<>(hosts.client().namespace().commandPrefix());
-        command.addAll(database.command(
-                primary,
-                Secrets.APP,
-                "pgbench",
-                "--no-vacuum",
-                "--client=8",
-                "--time=3600",
-                "--progress=1",
-                "--progress-timestamp"));
-        try {
-            pgbench = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                            fleet.folder().root().resolve("pgbench.log").toFile()))
-                    .start();
-        } catch (IOException e) {
-            throw new FleetException("Failed to start pgbench: " + e.getMessage(), e);
-        }
     }
 
     private static void await(String what, Duration interval, BooleanSupplier condition) {

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
         },
         mixinStandardHelpOptions = true,
         subcommands = {
+            CompareBench.class,
             FailoverBench.class,
             SwitchoverBench.class,
             RestartBench.class,

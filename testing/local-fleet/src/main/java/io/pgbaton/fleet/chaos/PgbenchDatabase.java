@@ -6,6 +6,7 @@ import io.pgbaton.fleet.access.ServerClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
 import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
+import io.pgbaton.fleet.postgres.PostgresBinaries;
 import io.pgbaton.fleet.process.Deadline;
 import io.pgbaton.fleet.process.ExternalCommand;
 import io.pgbaton.fleet.run.Fleet;
@@ -30,6 +31,16 @@ public record PgbenchDatabase(Fleet fleet) {
     private static final double MEGABYTES_PER_SCALE = 14.9;
 
     private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(2);
+
+    /// Returns `spec` with PostgreSQL parameters for a load test. `pgbench_history` stores local times.
+    public static FleetSpec tuned(FleetSpec spec) {
+        return spec.withPostgres(
+                PostgresBinaries.find(),
+                "shared_buffers = '1GB'",
+                "max_wal_size = '1GB'",
+                "wal_keep_size = '1GB'",
+                "timezone = 'UTC'");
+    }
 
     public ClusterPlan cluster() {
         return fleet.plan().clusters().getFirst();

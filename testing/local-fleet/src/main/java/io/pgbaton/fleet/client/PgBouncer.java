@@ -171,8 +171,9 @@ public final class PgBouncer implements AutoCloseable {
                 client_tls_sslmode = require
                 client_tls_key_file = %s
                 client_tls_cert_file = %s
+                client_tls_ca_file = %3$s
                 server_tls_sslmode = verify-full
-                server_tls_ca_file = %s
+                server_tls_ca_file = %3$s
                 """.formatted(files.key(), files.certificate(), files.authorities()) : "";
     }
 
