@@ -50,6 +50,9 @@ final class OfflineScenarios {
         NodePlan chosen = testbed.standbys().getFirst();
         String forced = "node emergency-promote --unreachable-stopped --force";
         stopKafka(testbed);
+        testbed.poll(
+                "the local status to report the outage",
+                () -> admin.attemptOn(chosen, "node status --local").status() != 0);
         expect(testbed, admin.attemptOn(chosen, "node status --local"), false, "Kafka has acknowledged no heartbeat");
         expect(testbed, admin.attemptOn(chosen, forced), false, "refuses");
 
