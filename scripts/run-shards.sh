@@ -60,7 +60,7 @@ find_test_programs() {
     want_package cc gcc libc6-dev
     ! is_selected notifier || find_python_kafka
     ! is_selected patroni || find_patroni
-    ! { is_selected patroni || is_selected chaos-routine; } || find_routers
+    ! is_selected patroni || find_routers
     ! is_selected automation || want_package rpm rpm
     if is_selected containers; then
         say "The container tests need Docker. If it is not running, it is installed and started for these tests."

@@ -28,6 +28,8 @@ enum ChaosShard {
     SWITCHOVER(1),
     MISTAKES(1),
     ROUTINE(1),
+    /// Needs its own fleet, because the WAL of its many timelines would fill the disks of [#ROUTINE].
+    ROUTERS(1),
     /// Seed 2 makes the standbys lag before the power loss.
     OUTAGES(2),
     SECURITY(1),
@@ -50,7 +52,7 @@ enum ChaosShard {
                 };
             case ROUTING ->
                 scenario.needs().contains(FleetNeed.ROUTERS)
-                        ? ROUTINE
+                        ? ROUTERS
                         : scenario.name().startsWith("switchover-") ? SWITCHOVER : FEATURES;
             case CONTROL_PLANE, TAKEOVERS, DISKS_AND_CLOCKS -> FAULTS;
             case SWITCHOVERS -> SWITCHOVER;

@@ -40,6 +40,12 @@ class ChaosTest {
     }
 
     @TestFactory
+    @Tag("patroni")
+    Stream<DynamicTest> routers() {
+        return ChaosShard.ROUTERS.tests();
+    }
+
+    @TestFactory
     @Tag("chaos-outages")
     Stream<DynamicTest> outages() {
         return ChaosShard.OUTAGES.tests();
