@@ -7,6 +7,8 @@ import java.util.function.ToLongFunction;
 /// The effect of one kind of fault on one client, with one sample for each round.
 public record ComparedOutage(String manager, String fault, String client, List<Sample> samples) {
 
+    /// The result of one round.
+    ///
     /// @param readOnly the errors of writes that reached a read-only server, which `errors` includes
     /// @param wholeMillis the time from the fault until both standbys stream
     public record Sample(long gapMillis, long errors, long readOnly, long lost, long wholeMillis) {}
