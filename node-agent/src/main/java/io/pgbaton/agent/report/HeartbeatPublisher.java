@@ -49,6 +49,7 @@ public final class HeartbeatPublisher implements Runnable {
     private volatile Heartbeat last;
     private @Nullable Heartbeat sent;
     private @Nullable AgentReport describedAgent;
+    private boolean describedReadiness;
 
     /// The data sources of heartbeats and node descriptions.
     public record Sources(
@@ -157,8 +158,12 @@ public final class HeartbeatPublisher implements Runnable {
         reports.report(heartbeat);
         notifyAll();
         AgentReport agent = sources.details().agent();
-        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos() || !Objects.equals(agent, describedAgent)) {
+        boolean measured = sources.details().readiness() != null;
+        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos()
+                || !Objects.equals(agent, describedAgent)
+                || (measured && !describedReadiness)) {
             describedAgent = agent;
+            describedReadiness = measured;
             lastDescribed = lastBeat;
             reports.report(described());
         }

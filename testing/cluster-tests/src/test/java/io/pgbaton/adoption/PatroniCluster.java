@@ -73,8 +73,10 @@ final class PatroniCluster implements AutoCloseable {
         }
         startPatroni(1);
         awaitStatus(1, "/primary", 200);
-        startPatroni(2);
+        // Patroni keeps the first synchronous standby, whereas pgbaton alone would prefer the lower node ID.
         startPatroni(3);
+        awaitStatus(3, synchronous ? "/sync" : "/replica", 200);
+        startPatroni(2);
         awaitValue(
                 port(1),
                 "SELECT string_agg(sync_state, ',' ORDER BY sync_state) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'pg-%'",

@@ -82,10 +82,17 @@ public final class SynchronousSet {
         return current.isEmpty()
                 && rule.mode() != SynchronousRules.Mode.OFF
                 && !situation.phaseLasted(INHERITED_TIMEOUT)
-                && situation.view().members().stream()
-                                .filter(member -> isSynchronous(member.node()) && isEligible(member))
-                                .count()
-                        < reportedSynchronous().size();
+                && reportedSynchronous()
+                        .map(reported -> situation.view().members().stream()
+                                        .filter(member -> isSynchronous(member.node()) && isEligible(member))
+                                        .count()
+                                < reported.size())
+                        .orElseGet(this::selectsSinceRegistration);
+    }
+
+    /// An agent measures its server only after the registration, so an adopted primary reports its standbys late.
+    private boolean selectsSinceRegistration() {
+        return selectsByPriority() && situation.managed().task() == null;
     }
 
     private boolean isBlockedByInheritedSet() {
@@ -99,18 +106,17 @@ public final class SynchronousSet {
                         .isPresent();
     }
 
-    private List<String> reportedSynchronous() {
+    private Optional<List<String>> reportedSynchronous() {
         return situation
                 .of(situation.primary())
                 .readiness()
                 .map(Readiness::vitals)
-                .map(ServerVitals::synchronousStandbys)
-                .orElse(List.of());
+                .map(ServerVitals::synchronousStandbys);
     }
 
     private boolean isSynchronous(NodeId node) {
         return current.map(set -> set.has(node))
-                .orElseGet(() -> reportedSynchronous().contains(situation.name(node)));
+                .orElseGet(() -> reportedSynchronous().orElse(List.of()).contains(situation.name(node)));
     }
 
     private boolean selectsByPriority() {

@@ -6,8 +6,10 @@ import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.AgentReport;
+import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
@@ -36,6 +38,36 @@ class FirstPrimaryTest {
                         policy.commitsWaitFor().filter(set -> set.has(FIRST)).isPresent());
         assertThat(world.view().policy().commitsWaitFor())
                 .contains(new ClusterPolicy.Synchronous(1, List.of(new NodeId(2))));
+    }
+
+    @Test
+    void adoptionKeepsTheSynchronousStandbyThatThePrimaryReportsLate() {
+        world.agent(1).role = Role.PRIMARY;
+        world.agent(2).upstream = FIRST;
+        world.agent(3).upstream = FIRST;
+        world.run(Duration.ofSeconds(2));
+        world.submit(new Request.AdoptPrimary(
+                FIRST, Map.of("lease", "30", "synchronous_mode", "on", "synchronous_selection", "priority")));
+        world.run(Duration.ofSeconds(8));
+        assertThat(world.view().policy().commitsWaitFor()).isEmpty();
+
+        ServerVitals vitals = new ServerVitals(
+                List.of(),
+                List.of(),
+                null,
+                new ServerVitals.Ages(0, 0),
+                Map.of(),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of("n3"));
+        world.get(1).readiness = new Readiness(0L, 0, 0, new Readiness.Spare(8, 8, 1L << 40), null, vitals);
+        world.run(Duration.ofSeconds(3));
+
+        assertThat(world.view().policy().commitsWaitFor())
+                .contains(new ClusterPolicy.Synchronous(1, List.of(new NodeId(3))));
     }
 
     @Test
