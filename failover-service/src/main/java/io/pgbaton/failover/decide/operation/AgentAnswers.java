@@ -1,7 +1,6 @@
 package io.pgbaton.failover.decide.operation;
 
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.failover.decide.state.Situation;
@@ -10,6 +9,11 @@ import java.util.stream.Stream;
 
 /// The agents' responses to the validation of a task, or to a step that they execute.
 record AgentAnswers(TaskReadiness checks) {
+
+    /// Returns why an operation whose steps the agents execute cannot start.
+    Optional<String> obstacle() {
+        return checks.primaryProblem().or(checks::rejection).or(this::problem).or(this::missing);
+    }
 
     /// In a dry run, no agent knows the task, and only its support for the action is checked.
     Optional<String> missing() {
@@ -32,12 +36,7 @@ record AgentAnswers(TaskReadiness checks) {
     }
 
     private Stream<NodeId> nodes() {
-        return switch (checks.operation().action()) {
-            case OperationAction.Drill _ -> Stream.of(situation().primary());
-            case OperationAction.RotatePasswords _ -> checks.servers();
-            case OperationAction.SetAccess _, OperationAction.RollbackAccess _ -> checks.runningServers();
-            default -> Stream.empty();
-        };
+        return checks.kind().respondents(checks);
     }
 
     private Optional<Fitness.Answer> answer(NodeId node) {

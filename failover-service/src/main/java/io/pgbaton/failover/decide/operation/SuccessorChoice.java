@@ -2,8 +2,6 @@ package io.pgbaton.failover.decide.operation;
 
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.operation.OperationAction;
-import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.request.Feasibility;
@@ -17,17 +15,11 @@ import java.util.Optional;
 /// Chooses the target of an operation's switchover.
 record SuccessorChoice(Situation situation, TaskReadiness checks) {
 
-    /// Returns the standbys that qualify if they are healthy, best first. Only an operation whose purpose is to move
-    /// the primary may lose logical slots, or promote a node with `failover = manual`.
+    /// Returns the standbys that qualify if they are healthy, best first.
     List<NodeId> candidates() {
         return ranked().stream()
-                .filter(node -> mustMove() || drawback(node).isEmpty())
+                .filter(node -> checks.kind().mustMove() || drawback(node).isEmpty())
                 .toList();
-    }
-
-    private boolean mustMove() {
-        OperationAction action = checks.operation().action();
-        return action instanceof OperationAction.Evacuate || action instanceof OperationAction.SwitchSite;
     }
 
     private Optional<String> drawback(NodeId node) {
@@ -43,16 +35,12 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
 
     private List<NodeId> ranked() {
         ClusterView view = situation.view();
-        OperationAction action = checks.operation().action();
-
         return checks.servers()
                 .filter(node -> !view.isPrimary(node) && !view.isEvacuated(node) && !staysAsynchronous(node))
-                .filter(node -> view.isAtStandbySite(node) == (action instanceof OperationAction.SwitchSite))
                 .filter(node -> view.isAtStandbySite(node) || view.isPrimary(situation.upstreamOf(node)))
                 .map(checks::member)
                 .filter(member -> member.profile().election().priority() > 0)
-                .filter(member ->
-                        !(action instanceof OperationAction.Evacuate(Place place) && place.contains(member.profile())))
+                .filter(member -> checks.kind().allowsSuccessor(view, member))
                 .sorted(Comparator.comparing((ClusterView.Member member) ->
                                 situation.fitness().lostSlots(member.node()).isPresent())
                         .thenComparing(SwitchoverCheck.preference(situation)))
@@ -88,7 +76,7 @@ record SuccessorChoice(Situation situation, TaskReadiness checks) {
     }
 
     private boolean isRolling() {
-        return checks.operation().action() instanceof OperationAction.Restart;
+        return checks.kind().isRollingRestart();
     }
 
     /// The former primary served the clients a moment ago, so it is not compared with its successor.

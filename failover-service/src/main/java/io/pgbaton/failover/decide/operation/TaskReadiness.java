@@ -4,9 +4,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.operation.Operation;
-import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationTask;
-import io.pgbaton.contracts.operation.Place;
 import io.pgbaton.contracts.report.Fitness;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.ParameterReport;
@@ -15,15 +13,19 @@ import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.decide.request.DetachRequests;
 import io.pgbaton.failover.decide.state.ReplayLag;
 import io.pgbaton.failover.decide.state.Situation;
-import io.pgbaton.failover.decide.state.SynchronousRules;
 import io.pgbaton.failover.evidence.NodeCondition;
 import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks the conditions of a cluster that an operation depends on. Each check returns the first problem.
 record TaskReadiness(Situation situation, Operation operation) {
+
+    OperationPlan kind() {
+        return OperationPlan.of(operation.action());
+    }
 
     /// Returns the servers that an operator has not stopped or unregistered.
     Stream<NodeId> servers() {
@@ -63,6 +65,16 @@ record TaskReadiness(Situation situation, Operation operation) {
                 .orElse(List.of());
     }
 
+    /// Returns the suffix of a result that names the settings which still need a restart.
+    String pendingRestarts() {
+        String pending = runningServers()
+                .flatMap(node -> pendingRestart(node).stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return pending.isEmpty() ? "" : "; restart pending for " + pending;
+    }
+
     Optional<String> primaryProblem() {
         if (situation.view().policy().detached() != null) {
             return Optional.of(DetachRequests.IS_DETACHED);
@@ -76,39 +88,6 @@ record TaskReadiness(Situation situation, Operation operation) {
             case Phase.Halted _, Phase.Unregistered _ -> Optional.of("the cluster has no primary");
             case Phase.Stopping _, Phase.Freezing _, Phase.Promoting _ ->
                 Optional.of("a failover or switchover is in progress");
-        };
-    }
-
-    /// In strict mode, commits would still wait for an excluded standby that no other can replace.
-    Optional<String> synchronousShortage() {
-        SynchronousRules.Rule rule = situation.synchronousRule();
-        if (rule.mode() != SynchronousRules.Mode.STRICT
-                || operation.action().equals(new OperationAction.DefineSite(List.of()))) {
-            return Optional.empty();
-        }
-        long remaining = servers()
-                .map(this::member)
-                .filter(member -> member.profile().election().priority() > 0 && remainsElectable(member))
-                .filter(member -> situation.view().tagsOf(member.node()).mayBeSynchronous())
-                .count();
-        return remaining > rule.minimum()
-                ? Optional.empty()
-                : Optional.of("too few standbys would remain for strict synchronous replication");
-    }
-
-    private boolean remainsElectable(ClusterView.Member member) {
-        String location = member.profile().election().location();
-        boolean available = member.electable()
-                || (situation.view().isAtStandbySite(member.node())
-                        && !situation.view().isEvacuated(member.node())
-                        && standbyProblem(member.node()).isEmpty());
-        return switch (operation.action()) {
-            case OperationAction.Evacuate(Place place) -> member.electable() && !place.contains(member.profile());
-            case OperationAction.DefineSite(List<String> remote) ->
-                available && remote.stream().noneMatch(location::equalsIgnoreCase);
-            case OperationAction.SwitchSite(String target) ->
-                available && !situation.managed().separates(target, location);
-            default -> member.electable();
         };
     }
 

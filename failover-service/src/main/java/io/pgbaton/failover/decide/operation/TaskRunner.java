@@ -6,10 +6,8 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
-import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.contracts.operation.ManagedState;
 import io.pgbaton.contracts.operation.Operation;
-import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.operation.OperationTask.Stage;
@@ -60,16 +58,11 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         if (progress.status() != Status.PREPARING) {
             return;
         }
-        if (task.operation().action() instanceof OperationAction.SetPolicy change) {
-            new PolicyChangeCheck(situation, change)
-                    .rejection()
-                    .ifPresentOrElse(why -> store(Stage.REJECTED, why, null), () -> store(Stage.WAITING, "", null));
-            return;
-        }
-        Optional<String> rejection = checks().rejection().or(plan().answers()::problem);
+        Optional<String> rejection = plan().kind().validate(plan());
         if (rejection.isPresent()) {
             store(Stage.REJECTED, rejection.get(), null);
-        } else if (checks().missingReport().or(plan().answers()::missing).isEmpty()
+        } else if (!task.operation().action().needsValidation()
+                || checks().missingReport().or(plan().answers()::missing).isEmpty()
                 || draft.hasWaited(Milestone.Kind.TASK_WAITING, READINESS_TIMEOUT)) {
             store(Stage.WAITING, "", null);
         }
@@ -88,7 +81,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             stopTimer();
         } else if (situation.view().wasRemoved()) {
             store(Stage.SKIPPED, "the cluster was removed", null);
-        } else if (!plan().stopsServer() || !FreshFacts.arePending(situation, draft)) {
+        } else if (!plan().mayStopServer() || !FreshFacts.arePending(situation, draft)) {
             plan().obstacle().ifPresentOrElse(why -> await("not ready: " + why, READINESS_TIMEOUT), this::begin);
         }
     }
@@ -117,7 +110,7 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         }
         boolean held =
                 work.begun() == null && (progress.status() == Status.PAUSED || progress.status() == Status.SCHEDULED);
-        if (held && task.operation().action() instanceof OperationAction.SwitchSite) {
+        if (held && plan().kind().isRepeatable()) {
             // A running site switch makes the nodes of both sites voters.
             store(Stage.WAITING, "", null);
             return;
@@ -215,18 +208,9 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
             store(state, Stage.RUNNING, plan().describe(work.steps().getFirst()), work);
         } else if (work.failure() != null) {
             fail(work.failure());
-        } else if (plan().isDrill()) {
-            completeDrill(state, situation.name(work.primary()), work.gapMillis());
         } else {
-            complete(state, plan().result());
+            complete(plan().kind().completed(plan(), state, work), plan().kind().result(plan(), work));
         }
-    }
-
-    private void completeDrill(ManagedState state, String standby, @Nullable Long gap) {
-        complete(
-                state.withDrill(new DrillResult(situation.now().instant(), standby, gap)),
-                "switched over to " + standby + " and back"
-                        + (gap == null ? "" : "; writes paused for up to " + gap + " ms"));
     }
 
     private void complete(ManagedState state, String result) {
