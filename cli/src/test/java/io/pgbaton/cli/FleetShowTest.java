@@ -26,10 +26,10 @@ class FleetShowTest {
         Run run = show();
 
         assertThat(run.out()).isEqualTo("""
-                 Cluster | Health | Primary   | Standbys | Term | Max lag | Failover | Last drill | Issue
-                ---------+--------+-----------+----------+------+---------+----------+------------+------------------------------
-                 billing | down   | billing-1 | 0 of 0   | 1    | ?       | ?        | ?          | there is no writable primary
-                 orders  | ok     | orders-1  | 2 of 2   | 7    | 16 MB   | ?        | ?          |
+                 Cluster | Health | Primary   | Standbys | Term | Max lag | Failover | Last drill | Version | Outdated | Issue
+                ---------+--------+-----------+----------+------+---------+----------+------------+---------+----------+------------------------------
+                 billing | down   | billing-1 | 0 of 0   | 1    | ?       | ?        | ?          | ?       | ?        | there is no writable primary
+                 orders  | ok     | orders-1  | 2 of 2   | 7    | 16 MB   | ?        | ?          | 15.14   | ?        |
 
                 2 clusters, 1 healthy, 1 unhealthy
                 """);

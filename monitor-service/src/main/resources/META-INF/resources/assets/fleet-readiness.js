@@ -1,18 +1,12 @@
 // @ts-check
 // Lists the clusters that would not survive a failover, and each cluster's last successful drill.
-import { el, millis, say, sign, when, withCode } from "./dom.js";
+import { el, millis, sign, when, withCode } from "./dom.js";
+import { clusterPanel } from "./fleet-panel.js";
 
 /**
  * @typedef {{ ready: boolean, obstacles?: string[], lastDrill?: { at: string, gapMillis?: number } }} Outlook
  * @typedef {{ name: string, failover: Outlook }} Cluster
  */
-
-const MAX_ROWS = 50;
-const panel = /** @type {HTMLDetailsElement} */ (document.getElementById("failover-readiness"));
-const list = /** @type {HTMLElement} */ (panel.querySelector("ul"));
-/** @type {Cluster[]} */
-let selected = [];
-let shown = "";
 
 /** @param {Cluster} cluster */
 function row({ name, failover: { ready, obstacles = [], lastDrill } }) {
@@ -23,23 +17,9 @@ function row({ name, failover: { ready, obstacles = [], lastDrill } }) {
     lastDrill ? el("span", {}, "Last drill ", when(lastDrill.at), gap) : el("span", {}, "No drill yet"));
 }
 
-function render() {
-  const unready = selected.filter(({ failover }) => !failover.ready);
-  panel.hidden = selected.length === 0;
-  say(panel.querySelector("summary"), `${unready.length} of ${selected.length} clusters would not survive a failover now`);
-  if (!panel.open) return;
-  const rows = [...unready, ...selected.filter(({ failover }) => failover.ready)].slice(0, MAX_ROWS);
-  const content = JSON.stringify([selected.length, rows.map(({ name, failover }) => [name, failover])]);
-  if (content === shown) return;
-  shown = content;
-  list.replaceChildren(...rows.map(row));
-  if (selected.length > MAX_ROWS) list.append(el("li.empty", {}, `Search to find the other ${selected.length - MAX_ROWS} clusters.`));
-}
-
-/** @param {Cluster[]} clusters the clusters that match the page's filters */
-export function showReadiness(clusters) {
-  selected = clusters;
-  render();
-}
-
-panel.addEventListener("toggle", render);
+export const showReadiness = clusterPanel("failover-readiness", {
+  needsAttention: (/** @type {Cluster} */ { failover }) => !failover.ready,
+  summary: (count, total) => `${count} of ${total} clusters would not survive a failover now`,
+  state: ({ failover }) => failover,
+  row,
+});

@@ -2,6 +2,7 @@
 import { get, keepInAddress } from "./api.js";
 import { el, say, sign } from "./dom.js";
 import { showReadiness } from "./fleet-readiness.js";
+import { showVersions } from "./fleet-versions.js";
 import { listen } from "./live.js";
 import { ClusterMap } from "./map.js";
 
@@ -31,7 +32,7 @@ function entry(said) {
   return { ...said, name: said.cluster, health: known, tags: [...labels, ...locations], locations,
     // n2 stands before n10
     order: said.cluster.replace(/\d+/g, (digits) => digits.padStart(9, "0")),
-    text: [said.cluster, said.primary, said.issue, known.word, ...labels, ...locations].join(" ").toLowerCase() };
+    text: [said.cluster, said.primary, said.issue, known.word, ...labels, ...locations, ...(said.versions ?? [])].join(" ").toLowerCase() };
 }
 
 const ORDERS = {
@@ -63,6 +64,7 @@ function show() {
   count(found);
   const wanted = found.filter(isWanted).sort(ORDERS[controls.sort.value]);
   showReadiness(wanted);
+  showVersions(wanted);
   const isLarge = map.choose(grouped(wanted, controls.group.value));
   // large cells say themselves what is wrong
   showWrong(isLarge ? [] : wanted.filter((one) => one.health !== WELL).sort(ORDERS.health));

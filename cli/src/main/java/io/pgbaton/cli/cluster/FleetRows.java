@@ -8,6 +8,7 @@ import io.pgbaton.cli.output.Csv;
 import io.pgbaton.cli.output.Table;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.operation.DrillResult;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Formats `fleet show`, one row per cluster.
 final class FleetRows {
@@ -46,11 +49,32 @@ final class FleetRows {
 
     static Table table(PartialList<ClusterStatus> clusters) {
         Table table = new Table(
-                "Cluster", "Health", "Primary", "Standbys", "Term", "Max lag", "Failover", "Last drill", "Issue");
+                "Cluster",
+                "Health",
+                "Primary",
+                "Standbys",
+                "Term",
+                "Max lag",
+                "Failover",
+                "Last drill",
+                "Version",
+                "Outdated",
+                "Issue");
         clusters.unreadable()
                 .forEach(unreadable -> table.row(
                         Color.BAD,
-                        List.of(unreadable.cluster(), "?", "?", "?", "?", "?", "?", "?", unreadable.reason())));
+                        List.of(
+                                unreadable.cluster(),
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                "?",
+                                unreadable.reason())));
         clusters.all().forEach(cluster -> table.row(color(cluster.health()), cells(cluster)));
         return table;
     }
@@ -86,7 +110,35 @@ final class FleetRows {
                 lag < 0 ? "?" : Amounts.bytes(lag),
                 outlook.map(known -> known.ready() ? "ready" : "not ready").orElse("?"),
                 outlook.map(FleetRows::lastDrill).orElse("?"),
+                versions(cluster),
+                outdated(cluster),
                 issues.isEmpty() ? "" : issues.getFirst() + more);
+    }
+
+    private static Stream<NodeStatus> servers(ClusterStatus cluster) {
+        return cluster.nodes().stream().filter(node -> node.role() != Role.WITNESS);
+    }
+
+    private static String versions(ClusterStatus cluster) {
+        List<String> versions = PostgresVersion.format(servers(cluster)
+                .filter(node -> !StatusCodes.state(node).isUnavailable())
+                .flatMap(node -> Stream.ofNullable(node.profile().software().postgres())));
+        return versions.isEmpty() ? "?" : String.join(", ", versions);
+    }
+
+    /// Names the outdated servers, and appends `?` if a server could not be inspected.
+    private static String outdated(ClusterStatus cluster) {
+        String names = Stream.concat(
+                        servers(cluster)
+                                .filter(node -> node.binaries() != null
+                                        && node.binaries().needRestart())
+                                .map(node -> node.profile().name()),
+                        servers(cluster)
+                                .filter(node -> node.binaries() == null)
+                                .limit(1)
+                                .map(_ -> "?"))
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "none" : names;
     }
 
     private static String lastDrill(ClusterStatus.Outlook outlook) {

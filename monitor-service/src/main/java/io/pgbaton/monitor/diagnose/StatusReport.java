@@ -65,7 +65,8 @@ public final class StatusReport {
                 now.vitals(node).map(ServerVitals::pendingRestart).orElse(List.of()),
                 exclusion(now.view(), node),
                 now.isReporting(node) && !now.isStale() ? state.progress().orElse(null) : null,
-                status.state());
+                status.state(),
+                now.binaries(node).orElse(null));
     }
 
     private static NodeStatus.@Nullable Exclusion exclusion(ClusterView view, NodeId node) {

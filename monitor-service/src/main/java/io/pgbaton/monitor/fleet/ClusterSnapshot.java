@@ -10,6 +10,7 @@ import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,6 +204,18 @@ public final class ClusterSnapshot {
     /// Returns the server's vitals, or empty if the node is not reporting.
     public Optional<ServerVitals> vitals(NodeId node) {
         return isReporting(node) && !isForeign(node) ? node(node).vitals() : Optional.empty();
+    }
+
+    public Optional<Binaries> binaries(NodeId node) {
+        return vitals(node).filter(_ -> !isStale()).map(ServerVitals::binaries);
+    }
+
+    /// Returns the `server_version_num` of a server that is known to be running.
+    public Optional<Integer> runningVersion(NodeId node) {
+        return vitals(node)
+                .filter(_ -> !isStale())
+                .flatMap(_ -> profile(node))
+                .map(profile -> profile.software().postgres());
     }
 
     /// Returns the primary's vitals, or empty if it does not accept writes.

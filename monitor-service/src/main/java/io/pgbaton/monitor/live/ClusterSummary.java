@@ -3,6 +3,8 @@ package io.pgbaton.monitor.live;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.ClusterStatus.Health;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.monitor.diagnose.ClusterReadiness;
 import io.pgbaton.monitor.diagnose.Diagnosis;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
@@ -19,6 +21,8 @@ import java.util.Map;
 /// @param primary the primary's name; empty if there is none
 /// @param locations the sorted node locations
 /// @param issue the most serious current problem; empty if there is none
+/// @param versions the PostgreSQL versions of the running servers
+/// @param outdated the names of the servers whose programs or libraries were replaced
 public record ClusterSummary(
         ClusterId cluster,
         Health health,
@@ -30,7 +34,9 @@ public record ClusterSummary(
         List<String> locations,
         Map<String, String> labels,
         String issue,
-        ClusterStatus.Outlook failover) {
+        ClusterStatus.Outlook failover,
+        List<String> versions,
+        List<String> outdated) {
 
     /// Lag changes constantly, so it is rounded to avoid needless updates of the web UI.
     private static final int SIGNIFICANT_BITS = 3;
@@ -56,7 +62,13 @@ public record ClusterSummary(
                         .toList(),
                 now.view().labels(),
                 diagnosis.messages().stream().findFirst().orElse(""),
-                ClusterReadiness.outlook(now, settings));
+                ClusterReadiness.outlook(now, settings),
+                PostgresVersion.format(now.nodes().stream().flatMap(node -> now.runningVersion(node).stream())),
+                now.nodes().stream()
+                        .filter(node ->
+                                now.binaries(node).filter(Binaries::needRestart).isPresent())
+                        .map(now::name)
+                        .toList());
     }
 
     static long rounded(long lagBytes) {

@@ -5,6 +5,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.metric.FamiliarMetric;
 import io.pgbaton.contracts.metric.MeasuredNode;
 import io.pgbaton.contracts.metric.MetricDialect;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.monitor.diagnose.CurrentObstacle;
 import io.pgbaton.monitor.diagnose.FailoverParameters;
 import io.pgbaton.monitor.fleet.ClusterSnapshot;
@@ -60,6 +61,14 @@ final class FleetSeries {
             "pgbaton_node_pending_restart",
             "Changed parameters of the node that take effect only after a restart",
             List.of("cluster", "node"));
+    private final GaugeMetricFamily version = new GaugeMetricFamily(
+            "pgbaton_node_postgres_version",
+            "The version of the running server as server_version_num, such as 170002 for 17.2",
+            List.of("cluster", "node"));
+    private final GaugeMetricFamily outdated = new GaugeMetricFamily(
+            "pgbaton_node_outdated",
+            "1 if programs or libraries of the running server were replaced, so that it needs a restart",
+            List.of("cluster", "node"));
     private final Map<FamiliarMetric, GaugeMetricFamily> compatibleFamilies = new LinkedHashMap<>();
 
     /// Selects per-cluster series, per-node series, and the tools whose metric names are also exported.
@@ -93,7 +102,7 @@ final class FleetSeries {
             all.addAll(List.of(writers, rebooting, obstacles, failovers, labels));
         }
         if (detail.nodes()) {
-            all.addAll(List.of(lag, age, pendingRestart));
+            all.addAll(List.of(lag, age, pendingRestart, version, outdated));
             all.addAll(compatibleFamilies.values());
         }
         return all;
@@ -123,6 +132,8 @@ final class FleetSeries {
                             .isPresent()
                     ? 1
                     : 0;
+            totals.outdated +=
+                    cluster.binaries(node).filter(Binaries::needRestart).isPresent() ? 1 : 0;
             totals.silent += cluster.isReporting(node) ? 0 : 1;
             totals.maxLagBytes = Math.max(totals.maxLagBytes, lagBytes.orElse(0));
             if (detail.nodes()) {
@@ -159,6 +170,8 @@ final class FleetSeries {
         cluster.vitals(node.node())
                 .ifPresent(vitals -> pendingRestart.addMetric(
                         labelValues, vitals.pendingRestart().size()));
+        cluster.runningVersion(node.node()).ifPresent(number -> version.addMetric(labelValues, number));
+        cluster.binaries(node.node()).ifPresent(files -> outdated.addMetric(labelValues, files.needRestart() ? 1 : 0));
         long millis = node.ageMillis(cluster.asOf());
         if (millis >= 0) {
             age.addMetric(labelValues, millis / 1_000.0);
@@ -197,6 +210,7 @@ final class FleetSeries {
         private long nodes;
         private long silent;
         private long pendingRestart;
+        private long outdated;
         private long maxLagBytes;
 
         private double ifKnown(long total) {
@@ -217,6 +231,10 @@ final class FleetSeries {
                             "pgbaton_fleet_nodes_pending_restart",
                             "Nodes with a changed parameter that takes effect only after a restart",
                             ifKnown(pendingRestart)),
+                    new GaugeMetricFamily(
+                            "pgbaton_fleet_nodes_outdated",
+                            "Running servers whose programs or libraries were replaced",
+                            ifKnown(outdated)),
                     new GaugeMetricFamily(
                             "pgbaton_fleet_lag_max_bytes",
                             "Highest replication lag of any standby",

@@ -3,19 +3,28 @@ package io.pgbaton.monitor.web;
 import io.pgbaton.contracts.fleet.ClusterStatus;
 import io.pgbaton.contracts.fleet.NodeStatus;
 import io.pgbaton.contracts.fleet.Topology;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.report.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A node in the replication tree.
 public record TopologyNode(String cluster, NodeBadge node, Facts facts, String link, List<TopologyNode> children) {
 
     /// A node's details. `silent` describes missing heartbeats and is otherwise empty. `lag` is empty for the
-    /// primary.
+    /// primary, and `version` for a server that is unavailable.
     public record Facts(
-            String lsn, String timeline, String lag, String lease, String silent, String location, String notes) {}
+            String lsn,
+            String timeline,
+            String lag,
+            String lease,
+            String silent,
+            String location,
+            String version,
+            String notes) {}
 
     private static final long HEARTBEAT_TIMEOUT_MILLIS = 3_000;
 
@@ -61,6 +70,12 @@ public record TopologyNode(String cluster, NodeBadge node, Facts facts, String l
                         : "",
                 silence(age),
                 node.profile().election().location().toLowerCase(Locale.ROOT),
+                node.state() == null || node.state().isUnavailable()
+                        ? ""
+                        : String.join(
+                                "",
+                                PostgresVersion.format(Stream.ofNullable(
+                                        node.profile().software().postgres()))),
                 node.notes());
     }
 

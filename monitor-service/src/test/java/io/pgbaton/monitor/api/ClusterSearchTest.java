@@ -39,7 +39,9 @@ class ClusterSearchTest {
                 List.of(location),
                 Map.of("team", name.equals("search") ? "web" : "Money"),
                 "",
-                new ClusterStatus.Outlook(true, List.of(), null));
+                new ClusterStatus.Outlook(true, List.of(), null),
+                List.of(),
+                List.of());
     }
 
     private static ClusterSearch by(ClusterSearch.Order order) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.fleet.access.MetricsReference;
 import io.pgbaton.fleet.access.PrometheusServer;
@@ -48,6 +49,7 @@ class ScrapedMonitorTest extends MonitorApiTestBase {
                                 "pgbaton_cluster_obstacle{",
                                 "pgbaton_findings_open{",
                                 "pgbaton_node_lag_bytes{",
+                                "pgbaton_node_outdated{",
                                 "pgbaton_node_pending_restart{",
                                 "pgbaton_history_rows_total{"));
     }
@@ -55,7 +57,19 @@ class ScrapedMonitorTest extends MonitorApiTestBase {
     private void sendHeartbeats() {
         long sequence = TestPublisher.nextSequence();
         publisher.publish(Node.of("scraped", 1).primary(sequence, 9_000));
-        ServerVitals vitals = new ServerVitals(List.of(), List.of(), null, new ServerVitals.Ages(1, 0), Map.of());
+        ServerVitals vitals = new ServerVitals(
+                List.of(),
+                List.of(),
+                null,
+                new ServerVitals.Ages(1, 0),
+                Map.of(),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of(),
+                new Binaries(List.of("postgres")));
         publisher.publish(Node.of("scraped", 1).described(vitals, Instant.now()));
         publisher.publish(Node.of("scraped", 2).standby(sequence, 1, 8_000, 7_000));
         publisher.publish(Node.of("scraped-torn", 1).primary(sequence, 9_000));

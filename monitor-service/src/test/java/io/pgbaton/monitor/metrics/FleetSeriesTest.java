@@ -177,9 +177,9 @@ class FleetSeriesTest {
 
         assertThat(series(totals, fleet(50)).keySet())
                 .isEqualTo(series(totals, fleet(0)).keySet())
-                .hasSize(6);
+                .hasSize(7);
         assertThat(series(new FleetSeries.Detail(true, false, Set.of()), fleet(50)))
-                .hasSize(6 + 4 * 50);
+                .hasSize(7 + 4 * 50);
     }
 
     @ParameterizedTest

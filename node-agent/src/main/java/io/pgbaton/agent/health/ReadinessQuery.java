@@ -1,6 +1,7 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -50,7 +51,8 @@ public final class ReadinessQuery {
             List<String> copiedSlots,
             List<String> raisable,
             long unloggedRelations,
-            List<Path> unwritable) {}
+            List<Path> unwritable,
+            @Nullable Binaries binaries) {}
 
     public static Readiness run(Connection connection, HostFacts host) throws SQLException {
         try (Statement statement = connection.createStatement();

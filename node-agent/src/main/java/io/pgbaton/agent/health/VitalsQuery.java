@@ -84,7 +84,8 @@ final class VitalsQuery {
                         host.unloggedRelations() == 0 ? null : host.unloggedRelations(),
                         all.size() == notable.size() ? null : all.size() - notable.size(),
                         Instant.ofEpochSecond(row.getLong(6)),
-                        List.of((String[]) row.getArray(7).getArray()));
+                        List.of((String[]) row.getArray(7).getArray()),
+                        host.binaries());
             }
         }
     }

@@ -3,7 +3,9 @@ package io.pgbaton.agent.readiness;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.health.ReadinessQuery;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.DataDirectory;
 import io.pgbaton.agent.postgres.KeptSession;
+import io.pgbaton.agent.postgres.LocalPostgres;
 import io.pgbaton.agent.postgres.ServerSettings;
 import io.pgbaton.agent.postgres.StandbyMinimums;
 import io.pgbaton.agent.postgres.UnloggedRelations;
@@ -11,10 +13,14 @@ import io.pgbaton.agent.slots.LogicalSlotCopies;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.vitals.Binaries;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +89,18 @@ public final class ReadinessWatch {
                 server.observer().last().runsAs(Role.PRIMARY) ? unlogged.count() : 0,
                 Stream.of(server.directory().path(), server.state().path())
                         .filter(path -> !Files.isWritable(path))
-                        .toList());
+                        .toList(),
+                server.directory().postmaster().map(this::binaries).orElse(null));
+    }
+
+    private @Nullable Binaries binaries(DataDirectory.Postmaster postmaster) {
+        Path program = Path.of(LocalPostgres.programs(server.config())
+                .resolve(List.of("postgres"))
+                .getFirst());
+        try {
+            return Binaries.of(postmaster.pid(), Optional.of(program).filter(Path::isAbsolute));
+        } catch (IOException _) {
+            return null;
+        }
     }
 }

@@ -23,7 +23,7 @@ class ReadinessQueryTest {
     @Test
     void namesTheSessionOfTheOldestTransaction(PostgresServer server) throws Exception {
         ReadinessQuery.HostFacts host =
-                new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of());
+                new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of(), null);
         try (Connection agent = DriverManager.getConnection(server.jdbcUrl());
                 Connection client = DriverManager.getConnection(server.jdbcUrl() + "&ApplicationName=nightly")) {
             assertThat(ReadinessQuery.run(agent, host).oldestSession()).isNull();
@@ -47,7 +47,8 @@ class ReadinessQueryTest {
         try (Connection connection =
                 DriverManager.getConnection(server.jdbcUrl().replace("=postgres", "=watcher"))) {
             Readiness readiness = ReadinessQuery.run(
-                    connection, new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of()));
+                    connection,
+                    new ReadinessQuery.HostFacts(0L, 1, DISKS, true, List.of(), List.of(), 0, List.of(), null));
             vitals = Objects.requireNonNull(readiness.vitals());
         }
 

@@ -10,6 +10,7 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.WorkProgress;
+import io.pgbaton.contracts.vitals.Binaries;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's last reported status, in repmgr's terms. `role` is the registered role from the view, which can differ
 /// from the one in `reported`. `status` is the text of repmgr's `cluster show`, such as `* running`.
-/// `state` is the code for that text; older monitors omit it.
+/// `state` is the code for that text; older monitors omit it. `binaries` is null while it is unknown.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record NodeStatus(
         NodeId node,
@@ -29,7 +30,8 @@ public record NodeStatus(
         List<String> pendingRestart,
         @Nullable Exclusion exclusion,
         @Nullable WorkProgress progress,
-        @Nullable State state) {
+        @Nullable State state,
+        @Nullable Binaries binaries) {
 
     /// The `status` while the monitor has no current data from Kafka.
     public static final String UNKNOWN = "? unreachable or unknown";
@@ -37,6 +39,19 @@ public record NodeStatus(
     @JsonCreator
     public NodeStatus {
         pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
+    }
+
+    public NodeStatus(
+            NodeId node,
+            NodeProfile profile,
+            Role role,
+            String status,
+            Reported reported,
+            List<String> pendingRestart,
+            @Nullable Exclusion exclusion,
+            @Nullable WorkProgress progress,
+            @Nullable State state) {
+        this(node, profile, role, status, reported, pendingRestart, exclusion, progress, state, null);
     }
 
     public NodeStatus(
@@ -109,7 +124,7 @@ public record NodeStatus(
         STANDBY_SITE
     }
 
-    /// Describes the running work, the exclusion, a pending restart and the tags. Empty if there are none.
+    /// Describes the running work, the exclusion, the reasons for a restart and the tags. Empty if there are none.
     public String notes() {
         Stream<String> restart = pendingRestart.isEmpty()
                 ? Stream.empty()
@@ -119,6 +134,9 @@ public record NodeStatus(
                         Stream.ofNullable(exclusion)
                                 .map(why -> why.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
                         restart,
+                        Stream.ofNullable(binaries)
+                                .filter(Binaries::needRestart)
+                                .map(files -> "outdated: " + String.join(", ", files.replaced())),
                         profile.tags().entrySet().stream()
                                 .filter(tag -> !tag.getValue().equals("false"))
                                 .map(Object::toString))

@@ -1,6 +1,8 @@
 package io.pgbaton.contracts.id;
 
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A PostgreSQL major version and the version differences that pgbaton depends on. They are also listed in
 /// docs/installation/postgresql-versions.md. A `major` of 0 is an unknown version, which has none of the features.
@@ -56,6 +58,15 @@ public record PostgresVersion(int major) {
     /// Converts a `server_version_num`, such as 170002.
     public static PostgresVersion ofNumber(int serverVersionNum) {
         return new PostgresVersion(serverVersionNum / NUMBERS_PER_MAJOR);
+    }
+
+    /// Formats `server_version_num` values in ascending order, such as `17.2`.
+    public static List<String> format(Stream<Integer> serverVersionNums) {
+        return serverVersionNums
+                .distinct()
+                .sorted()
+                .map(number -> number / NUMBERS_PER_MAJOR + "." + number % NUMBERS_PER_MAJOR)
+                .toList();
     }
 
     public boolean isSupported() {

@@ -50,7 +50,8 @@ public final class DescriptionInterner {
                         now.unloggedRelations(),
                         now.slotsOmitted(),
                         now.startedAt(),
-                        now.synchronousStandbys()),
+                        now.synchronousStandbys(),
+                        now.binaries()),
                 next.promotionBlocker(),
                 next.oldestSession());
     }

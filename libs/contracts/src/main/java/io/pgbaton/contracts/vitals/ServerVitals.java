@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// `pg_settings.setting`. `pendingRestart` names the settings whose configured value needs a restart.
 /// `unloggedRelations` counts unlogged tables, indexes and sequences, and is null if there are none. `startedAt` is the
 /// postmaster's start time, and `synchronousStandbys` names the connected standbys that can confirm a commit.
+/// `binaries` is null if the agent cannot inspect the postmaster.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ServerVitals(
         List<Volume> volumes,
@@ -28,7 +29,8 @@ public record ServerVitals(
         @Nullable Long unloggedRelations,
         @Nullable Integer slotsOmitted,
         @Nullable Instant startedAt,
-        List<String> synchronousStandbys) {
+        List<String> synchronousStandbys,
+        @Nullable Binaries binaries) {
 
     public static final int MOST_SLOTS = 8;
 
@@ -57,6 +59,33 @@ public record ServerVitals(
         logicalSlots = logicalSlots == null ? List.of() : List.copyOf(logicalSlots);
         pendingRestart = pendingRestart == null ? List.of() : List.copyOf(pendingRestart);
         synchronousStandbys = synchronousStandbys == null ? List.of() : List.copyOf(synchronousStandbys);
+    }
+
+    public ServerVitals(
+            List<Volume> volumes,
+            List<Slot> slots,
+            @Nullable String archiveFailedAt,
+            Ages ages,
+            Map<String, String> settings,
+            List<LogicalSlot> logicalSlots,
+            List<String> pendingRestart,
+            @Nullable Long unloggedRelations,
+            @Nullable Integer slotsOmitted,
+            @Nullable Instant startedAt,
+            List<String> synchronousStandbys) {
+        this(
+                volumes,
+                slots,
+                archiveFailedAt,
+                ages,
+                settings,
+                logicalSlots,
+                pendingRestart,
+                unloggedRelations,
+                slotsOmitted,
+                startedAt,
+                synchronousStandbys,
+                null);
     }
 
     public ServerVitals(
