@@ -2,10 +2,9 @@ package io.pgbaton.cli.operation;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
-import io.pgbaton.contracts.operation.OperationAction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `pgbaton cluster restart`: restarts the servers of a cluster one by one.
@@ -29,11 +28,11 @@ public final class ClusterRestartCommand extends OperationVerb {
             description = "Cluster name (default: from the selector, --cluster or -f)")
     private @Nullable String cluster;
 
-    @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
-    private boolean pending;
+    @Mixin
+    private RestartOptions servers = new RestartOptions();
 
     @Override
     public ExitCode call(Session session) {
-        return run(session, selection.orLocalCluster(session, cluster), () -> new OperationAction.Restart(pending));
+        return run(session, selection.orLocalCluster(session, cluster), servers::action);
     }
 }

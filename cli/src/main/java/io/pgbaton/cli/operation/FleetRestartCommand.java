@@ -2,9 +2,8 @@ package io.pgbaton.cli.operation;
 
 import io.pgbaton.cli.outcome.ExitCode;
 import io.pgbaton.cli.session.Session;
-import io.pgbaton.contracts.operation.OperationAction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /// `pgbaton fleet restart`: runs a rolling restart of many clusters.
 @Command(
@@ -18,11 +17,11 @@ import picocli.CommandLine.Option;
         })
 public final class FleetRestartCommand extends OperationVerb {
 
-    @Option(names = "--pending", description = "Restart only the servers that have a pending restart")
-    private boolean pending;
+    @Mixin
+    private RestartOptions servers = new RestartOptions();
 
     @Override
     public ExitCode call(Session session) {
-        return run(session, selection.orAll(session), () -> new OperationAction.Restart(pending));
+        return run(session, selection.orAll(session), servers::action);
     }
 }

@@ -29,6 +29,8 @@ import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import io.pgbaton.contracts.report.WorkProgress;
+import io.pgbaton.contracts.vitals.Binaries;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +97,9 @@ public final class ScriptedAgent {
     public @Nullable String rejection;
     public @Nullable String parameterProblem;
     public List<String> pendingRestart = List.of();
+    /// If set, it is reported unless `readiness` is set too.
+    public @Nullable Binaries binaries;
+
     public boolean raises;
     public boolean lowers;
 
@@ -184,7 +189,7 @@ public final class ScriptedAgent {
                         node,
                         boot,
                         profile,
-                        readiness,
+                        readiness == null ? readinessWithBinaries() : readiness,
                         pooler ? new NodeDescribed.Pooler(held) : null,
                         restore == null ? null : new NodeDescribed.Condition(restore, null, Map.of()),
                         null,
@@ -205,6 +210,28 @@ public final class ScriptedAgent {
                                         otherManager,
                                         true),
                         fitness()));
+    }
+
+    private @Nullable Readiness readinessWithBinaries() {
+        ServerVitals vitals = new ServerVitals(
+                List.of(),
+                List.of(),
+                null,
+                new ServerVitals.Ages(0, 0),
+                Map.of(),
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                List.of(),
+                binaries);
+        return binaries == null ? null : new Readiness(0L, 0, 0, new Readiness.Spare(8, 8, 1L << 40), null, vitals);
+    }
+
+    private void restart() {
+        starts++;
+        binaries = binaries == null ? null : new Binaries(List.of());
     }
 
     private @Nullable Fitness fitness() {
@@ -472,13 +499,13 @@ public final class ScriptedAgent {
             case Decision.Fence fence
             when fence.node().equals(node) -> {
                 fenced = Term.highest(fenced, fence.term());
-                starts++;
+                restart();
                 lease.end();
                 startAsStandby();
             }
             case Decision.Stop stop when stop.node().equals(node) -> state = ServerState.STOPPED;
             case Decision.Start start when start.node().equals(node) -> startAsStandby();
-            case Decision.Serve serve when serve.node().equals(node) -> starts++;
+            case Decision.Serve serve when serve.node().equals(node) -> restart();
             case Decision.NodeCommand _ -> {}
         }
         if (!(decision instanceof Decision.Freeze)) {

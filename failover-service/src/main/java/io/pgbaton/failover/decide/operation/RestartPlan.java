@@ -7,6 +7,9 @@ import io.pgbaton.contracts.operation.OperationTask.StepKind;
 import io.pgbaton.contracts.operation.OperationTask.TaskStep;
 import io.pgbaton.contracts.operation.OperationTask.Work;
 import io.pgbaton.contracts.report.ParameterReport;
+import io.pgbaton.contracts.report.Readiness;
+import io.pgbaton.contracts.vitals.Binaries;
+import io.pgbaton.contracts.vitals.ServerVitals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +47,35 @@ record RestartPlan(OperationAction.Restart restart) implements OperationPlan {
     }
 
     private boolean needsRestart(TaskPlan task, NodeId node) {
-        return !Boolean.TRUE.equals(restart.pending())
-                || !task.checks().pendingRestart(node).isEmpty();
+        return !isSelective()
+                || (restart.selectsPending()
+                        && !task.checks().pendingRestart(node).isEmpty())
+                || (restart.selectsOutdated()
+                        && binaries(task, node).filter(Binaries::needRestart).isPresent());
+    }
+
+    @Override
+    public boolean isRepeatable() {
+        return isSelective();
+    }
+
+    private boolean isSelective() {
+        return restart.selectsPending() || restart.selectsOutdated();
+    }
+
+    private static Optional<Binaries> binaries(TaskPlan task, NodeId node) {
+        return task.situation().of(node).readiness().map(Readiness::vitals).map(ServerVitals::binaries);
+    }
+
+    /// A server that cannot be inspected must not count as up to date.
+    private Optional<String> unknownBinaries(TaskPlan task) {
+        return task.checks()
+                .runningServers()
+                .filter(node ->
+                        restart.selectsOutdated() && binaries(task, node).isEmpty())
+                .findFirst()
+                .map(node -> "the agent of " + task.situation().name(node)
+                        + " has not reported whether its server is outdated; check its version and its log");
     }
 
     @Override
@@ -54,6 +84,7 @@ record RestartPlan(OperationAction.Restart restart) implements OperationPlan {
         return checks.primaryProblem()
                 .or(checks::missingReport)
                 .or(checks::parameterProblem)
+                .or(() -> unknownBinaries(task))
                 .or(() -> stepObstacle(task));
     }
 

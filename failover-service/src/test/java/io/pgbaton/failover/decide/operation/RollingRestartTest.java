@@ -1,15 +1,14 @@
 package io.pgbaton.failover.decide.operation;
 
+import static io.pgbaton.failover.decide.operation.ScriptedFleet.restarts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +36,37 @@ class RollingRestartTest {
         world.get(3).pendingRestart = List.of("shared_buffers");
         fleet.complete(new OperationAction.Restart(true));
 
-        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("3", "");
+        assertThat(fleet.worlds).map(ScriptedFleet::restarts).containsExactly("3", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "1, 1", "123, 231", "'', ''"})
+    void restartsOutdatedServersOnce(String outdated, String order) {
+        fleet.update(world, outdated);
+        world.get(3).pendingRestart = List.of("shared_buffers");
+        fleet.complete(new OperationAction.Restart(null, true));
+        fleet.complete(new OperationAction.Restart(null, true));
+
+        assertThat(fleet.worlds).map(ScriptedFleet::restarts).containsExactly(order, "");
+    }
+
+    @Test
+    void restartsPendingAndOutdatedServersTogether() {
+        fleet.update(world, "2");
+        world.get(3).pendingRestart = List.of("shared_buffers");
+        fleet.complete(new OperationAction.Restart(true, true));
+
+        assertThat(restarts(world)).isEqualTo("23");
+    }
+
+    @Test
+    void serverThatCannotBeInspectedIsNotUpToDate() {
+        world.get(2).binaries = null;
+        fleet.run(1);
+        fleet.start(new OperationAction.Restart(null, true), 1);
+        fleet.reach(Status.FAILED);
+
+        assertThat(fleet.status().problem()).contains("n2 has not reported whether its server is outdated");
     }
 
     @Test
@@ -54,7 +83,7 @@ class RollingRestartTest {
         world.get(2).parameterProblem = "did not start";
         fleet.reach(Status.FAILED);
 
-        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("2", "");
+        assertThat(fleet.worlds).map(ScriptedFleet::restarts).containsExactly("2", "");
     }
 
     @Test
@@ -65,7 +94,7 @@ class RollingRestartTest {
 
         assertThat(world.count(EventKind.FAILOVER_PROMOTE)).isOne();
         assertThat(fleet.status().problem()).contains("failed over");
-        assertThat(fleet.worlds).map(RollingRestartTest::restarts).containsExactly("2", "");
+        assertThat(fleet.worlds).map(ScriptedFleet::restarts).containsExactly("2", "");
     }
 
     @Test
@@ -115,12 +144,5 @@ class RollingRestartTest {
     private void restartFirstStandby() {
         fleet.start(RESTART, 1);
         fleet.until(() -> !restarts(world).isEmpty());
-    }
-
-    private static String restarts(World world) {
-        return world.logged(Decision.NodeCommand.class).stream()
-                .filter(command -> command instanceof Decision.Serve || command instanceof Decision.Fence)
-                .map(command -> command.node().toString())
-                .collect(Collectors.joining());
     }
 }

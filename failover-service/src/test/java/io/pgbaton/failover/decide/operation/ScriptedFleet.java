@@ -2,6 +2,7 @@ package io.pgbaton.failover.decide.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
@@ -10,6 +11,7 @@ import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.OperationTask.Stage;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.failover.decide.state.OperationIndex;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,7 @@ final class ScriptedFleet {
                 .mapToObj(number -> World.inFleet("c" + number, nodes, index))
                 .toList();
         worlds.forEach(world -> world.get(1).election(100, "east", true));
+        worlds.forEach(world -> world.agents.values().forEach(agent -> agent.binaries = new Binaries(List.of())));
         run(2);
     }
 
@@ -46,14 +50,15 @@ final class ScriptedFleet {
     }
 
     RequestId start(OperationAction action, int parallel, @Nullable Instant at, List<World> selected) {
-        operations.add(new Operation(
-                new RequestId("op" + operations.size()),
-                "alice",
-                first().now(),
-                action,
-                selected.size(),
-                parallel,
-                at));
+        return start(new Operation(nextId(), "alice", first().now(), action, selected.size(), parallel, at), selected);
+    }
+
+    RequestId nextId() {
+        return new RequestId("op" + operations.size());
+    }
+
+    RequestId start(Operation operation, List<World> selected) {
+        operations.add(operation);
         return selected.getFirst()
                 .submit(new Request.StartOperation(
                         operations.getLast(),
@@ -104,5 +109,19 @@ final class ScriptedFleet {
                         .map(world -> world.view().policy().managedState().task())
                         .filter(task -> task != null && task.stage() == Stage.RUNNING)
                         .count());
+    }
+
+    /// Returns the nodes in the order of their restarts, one digit each.
+    static String restarts(World world) {
+        return world.logged(Decision.NodeCommand.class).stream()
+                .filter(command -> command instanceof Decision.Serve || command instanceof Decision.Fence)
+                .map(command -> command.node().toString())
+                .collect(Collectors.joining());
+    }
+
+    /// Replaces the programs of the nodes whose digits are in `nodes`.
+    void update(World world, String nodes) {
+        nodes.chars().forEach(digit -> world.get(digit - '0').binaries = new Binaries(List.of("postgres")));
+        run(1);
     }
 }

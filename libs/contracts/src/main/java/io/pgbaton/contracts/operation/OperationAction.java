@@ -1,5 +1,6 @@
 package io.pgbaton.contracts.operation;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeId;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = OperationAction.Configure.class, name = "configure"),
     @JsonSubTypes.Type(value = OperationAction.Rollback.class, name = "rollback"),
-    @JsonSubTypes.Type(value = OperationAction.Restart.class, name = "restart"),
+    @JsonSubTypes.Type(value = OperationAction.Restart.class, name = "restart", names = "restart-2"),
     @JsonSubTypes.Type(value = OperationAction.Evacuate.class, name = "evacuate"),
     @JsonSubTypes.Type(value = OperationAction.Restore.class, name = "restore"),
     @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
@@ -65,8 +66,34 @@ public sealed interface OperationAction {
         }
     }
 
-    /// Restarts all servers, or with `pending` only those with a setting that needs a restart.
-    record Restart(@Nullable Boolean pending) implements OperationAction {}
+    /// Restarts all servers, unless an option selects some. `pending` selects those with a setting that needs a
+    /// restart, and `outdated` those whose programs or libraries were replaced.
+    record Restart(@Nullable Boolean pending, @Nullable Boolean outdated) implements OperationAction {
+
+        @JsonCreator
+        public Restart {
+            outdated = Boolean.TRUE.equals(outdated) ? outdated : null;
+        }
+
+        public Restart(@Nullable Boolean pending) {
+            this(pending, null);
+        }
+
+        public boolean selectsPending() {
+            return Boolean.TRUE.equals(pending);
+        }
+
+        public boolean selectsOutdated() {
+            return outdated != null;
+        }
+
+        /// A reader that knows `restart` but not `outdated` would restart all servers.
+        @JsonProperty
+        @JsonTypeId
+        String type() {
+            return selectsOutdated() ? "restart-2" : "restart";
+        }
+    }
 
     /// Excludes the nodes at `place` from elections, and moves the primary away from there.
     record Evacuate(Place place) implements OperationAction {}
@@ -183,7 +210,10 @@ public sealed interface OperationAction {
                                         .collect(Collectors.joining(", ")),
                                 200);
             case Rollback _ -> "roll back parameters";
-            case Restart restart -> Boolean.TRUE.equals(restart.pending()) ? "restart where pending" : "restart";
+            case Restart restart
+            when restart.selectsOutdated() ->
+                restart.selectsPending() ? "restart where outdated or pending" : "restart where outdated";
+            case Restart restart -> restart.selectsPending() ? "restart where pending" : "restart";
             case Evacuate evacuate -> "evacuate " + evacuate.place();
             case Restore restore -> "restore " + Objects.toString(restore.place(), "all evacuated nodes");
             case DefineSite site ->
