@@ -1,19 +1,18 @@
 package io.pgbaton.notifier.config;
 
+import io.pgbaton.contracts.text.WeeklyTimes;
 import io.pgbaton.notifier.config.section.ConfigNode;
 import io.pgbaton.notifier.config.section.InvalidSubscriptionsException;
 import io.pgbaton.notifier.config.section.KeyDefinition;
 import io.pgbaton.notifier.route.ActiveHours;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,7 +36,7 @@ final class HoursReader {
         when.allowOnly(KEYS);
         Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
         for (ConfigNode each : when.at("days").elements()) {
-            days.addAll(days(each));
+            days.addAll(parse(each, WeeklyTimes::days, each.text()));
         }
         ConfigNode hours = when.at("hours");
         Matcher times = HOURS.matcher(hours.optionalText().orElse("00:00-00:00"));
@@ -46,35 +45,17 @@ final class HoursReader {
         }
         return Optional.of(new ActiveHours(
                 days.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : days,
-                time(hours, times.group(1)),
-                time(hours, times.group(2)),
+                parse(hours, WeeklyTimes::time, times.group(1)),
+                parse(hours, WeeklyTimes::time, times.group(2)),
                 zone(when.at("zone"))));
     }
 
-    private static Set<DayOfWeek> days(ConfigNode section) throws InvalidSubscriptionsException {
-        String[] bounds = section.text().split("-", 2);
-        DayOfWeek last = day(section, bounds[bounds.length - 1]);
-        Set<DayOfWeek> days = EnumSet.of(last);
-        for (DayOfWeek day = day(section, bounds[0]); day != last; day = day.plus(1)) {
-            days.add(day);
-        }
-        return days;
-    }
-
-    private static DayOfWeek day(ConfigNode section, String name) throws InvalidSubscriptionsException {
-        String prefix = name.strip().toUpperCase(Locale.ROOT);
-        return Arrays.stream(DayOfWeek.values())
-                .filter(day -> prefix.length() >= 3 && day.name().startsWith(prefix))
-                .findFirst()
-                .orElseThrow(() -> section.invalid("\"" + name + "\" is not a day such as mon"));
-    }
-
-    private static LocalTime time(ConfigNode section, String text) throws InvalidSubscriptionsException {
+    private static <T> T parse(ConfigNode section, Function<String, T> parser, String text)
+            throws InvalidSubscriptionsException {
         try {
-            // 24:00 is midnight at the start of the next day.
-            return text.equals("24:00") ? LocalTime.MIDNIGHT : LocalTime.parse(text);
-        } catch (DateTimeException e) {
-            throw section.invalid("\"" + text + "\" is not a time such as 08:00");
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw section.invalid(String.valueOf(e.getMessage()));
         }
     }
 
