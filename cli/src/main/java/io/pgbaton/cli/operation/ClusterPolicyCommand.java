@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "policy",
         description = {
             "Shows or changes the failover policy of one cluster or a selection, without a restart. reset returns the named settings, or all of them, to their defaults.",
-            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys, synchronous_minimum, synchronous_zone_aware (off or on), synchronous_selection (quorum or priority), drain_time, permanent_slots and copy_member_slots (off or on). Only a reset that names permanent_slots removes them."
+            "Settings: lease, hang_timeout, write_timeout, maximum_lag, on_crash (failover, lossless-failover or restart), minimum_failover_interval, synchronous_mode (off, on or strict), synchronous_standbys, synchronous_minimum, synchronous_zone_aware (off or on), synchronous_selection (quorum or priority), drain_time, permanent_slots, copy_member_slots (off or on) and maintenance_window. Only a reset that names permanent_slots removes them."
         },
         footer = {
             "",
@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "  pgbaton cluster policy show orders",
             "  pgbaton cluster policy set orders --preset tolerant",
             "  pgbaton cluster policy set --label tier=1 synchronous_mode=on synchronous_zone_aware=on",
+            "  pgbaton cluster policy set orders maintenance_window='sat,sun 02:00-04:00 Europe/Berlin'",
             "  pgbaton cluster policy reset --cluster orders lease"
         })
 public final class ClusterPolicyCommand extends OperationVerb {
@@ -78,15 +79,22 @@ public final class ClusterPolicyCommand extends OperationVerb {
                         session,
                         selector,
                         () -> new OperationAction.SetPolicy(
-                                Map.of(), arguments.isEmpty() ? resetByDefault() : arguments));
+                                Map.of(),
+                                arguments.isEmpty()
+                                        ? resetByDefault(session.failover().policies(selector))
+                                        : arguments));
         };
     }
 
-    /// `synchronous_minimum` is reset with its mode. Naming it would make an older service refuse the operation.
-    private static List<String> resetByDefault() {
+    /// An older service refuses a setting that it does not know. `synchronous_minimum` is reset with its mode, and
+    /// `maintenance_window` is named only if a cluster has one.
+    private static List<String> resetByDefault(List<EffectivePolicy> current) {
         return Stream.of(PolicySetting.values())
-                .filter(setting ->
-                        setting != PolicySetting.PERMANENT_SLOTS && setting != PolicySetting.SYNCHRONOUS_MINIMUM)
+                .filter(setting -> switch (setting) {
+                    case PERMANENT_SLOTS, SYNCHRONOUS_MINIMUM -> false;
+                    case MAINTENANCE_WINDOW -> current.stream().anyMatch(policy -> policy.overrides(setting));
+                    default -> true;
+                })
                 .map(PolicySetting::word)
                 .toList();
     }

@@ -75,7 +75,7 @@ public final class EffectiveRules {
             case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> "off";
             case SYNCHRONOUS_SELECTION -> "quorum";
             case DRAIN_TIME -> PolicySetting.format(PolicyOverrides.NONE.drainTime());
-            case PERMANENT_SLOTS -> "";
+            case PERMANENT_SLOTS, MAINTENANCE_WINDOW -> "";
         };
         return view.policy()
                 .overrides()

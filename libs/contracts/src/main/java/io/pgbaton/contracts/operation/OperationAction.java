@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = OperationAction.Restore.class, name = "restore"),
     @JsonSubTypes.Type(value = OperationAction.DefineSite.class, name = "define-site"),
     @JsonSubTypes.Type(value = OperationAction.SwitchSite.class, name = "switch-site"),
-    @JsonSubTypes.Type(value = OperationAction.SetPolicy.class, name = "set-policy", names = "set-policy-2"),
+    @JsonSubTypes.Type(
+            value = OperationAction.SetPolicy.class,
+            name = "set-policy",
+            names = {"set-policy-2", "set-policy-3"}),
     @JsonSubTypes.Type(value = OperationAction.SetAccess.class, name = "set-hba"),
     @JsonSubTypes.Type(value = OperationAction.RollbackAccess.class, name = "rollback-hba"),
     @JsonSubTypes.Type(value = OperationAction.RotatePasswords.class, name = "rotate-passwords"),
@@ -152,8 +155,14 @@ public sealed interface OperationAction {
         @JsonProperty
         @JsonTypeId
         String type() {
-            String added = PolicySetting.SYNCHRONOUS_MINIMUM.word();
-            return set.containsKey(added) || unset.contains(added) ? "set-policy-2" : "set-policy";
+            if (names(PolicySetting.MAINTENANCE_WINDOW)) {
+                return "set-policy-3";
+            }
+            return names(PolicySetting.SYNCHRONOUS_MINIMUM) ? "set-policy-2" : "set-policy";
+        }
+
+        private boolean names(PolicySetting setting) {
+            return set.containsKey(setting.word()) || unset.contains(setting.word());
         }
     }
 

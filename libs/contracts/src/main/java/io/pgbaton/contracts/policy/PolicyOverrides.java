@@ -57,6 +57,10 @@ public record PolicyOverrides(
                 .orElse(List.of());
     }
 
+    public Optional<MaintenanceWindow> maintenanceWindow() {
+        return get(PolicySetting.MAINTENANCE_WINDOW).map(MaintenanceWindow::parse);
+    }
+
     public boolean copiesMemberSlots() {
         return get(PolicySetting.COPY_MEMBER_SLOTS).filter("on"::equals).isPresent();
     }

@@ -25,7 +25,8 @@ public enum PolicySetting {
     DRAIN_TIME,
     PERMANENT_SLOTS,
     COPY_MEMBER_SLOTS,
-    SYNCHRONOUS_MINIMUM;
+    SYNCHRONOUS_MINIMUM,
+    MAINTENANCE_WINDOW;
 
     public static final Duration MAX_TIMEOUT = Duration.ofMinutes(5);
 
@@ -71,6 +72,7 @@ public enum PolicySetting {
             case SYNCHRONOUS_SELECTION -> oneOf(text, "quorum", "priority");
             case DRAIN_TIME -> duration(text, Duration.ZERO, Duration.ofMinutes(1));
             case PERMANENT_SLOTS -> slotNames(text);
+            case MAINTENANCE_WINDOW -> window(value);
             case SYNCHRONOUS_ZONE_AWARE, COPY_MEMBER_SLOTS -> oneOf(asSwitch(text), "off", "on");
             case SYNCHRONOUS_STANDBYS, SYNCHRONOUS_MINIMUM ->
                 Optional.of(text)
@@ -109,6 +111,14 @@ public enum PolicySetting {
             throw invalid(text, "1 to 32 comma-separated slot names that do not start with repmgr_slot_ or pgbaton_");
         }
         return String.join(",", names);
+    }
+
+    private String window(String text) {
+        try {
+            return MaintenanceWindow.parse(text).toString();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(word + " " + quoted(text) + " is invalid: " + e.getMessage(), e);
+        }
     }
 
     private static String asSwitch(String text) {
