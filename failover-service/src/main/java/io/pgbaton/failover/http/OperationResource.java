@@ -87,6 +87,8 @@ public class OperationResource {
         Operation operation = earlier.operation();
         return operation.action().equals(body.action())
                 && Objects.equals(operation.at(), body.at())
+                && (operation.ignoreWindow() != null) == Boolean.TRUE.equals(body.ignoreWindow())
+                && Objects.equals(operation.stages(), body.stages())
                 && operation.parallel() == Objects.requireNonNullElse(body.parallel(), 1)
                 && earlier.clusters().stream().allMatch(each -> selected.contains(each.cluster()));
     }
@@ -105,7 +107,9 @@ public class OperationResource {
                 body.action(),
                 clusters.size(),
                 Objects.requireNonNullElse(body.parallel(), 1),
-                body.at());
+                body.at(),
+                body.ignoreWindow(),
+                body.stages());
         Request request = new RequestBody(
                         body.by(), body.dryRun(), null, new Request.StartOperation(operation, clusters))
                 .request(clusters.getFirst(), callers.get(), startId(id).value(), now);
@@ -117,7 +121,7 @@ public class OperationResource {
                 .orElseGet(() -> {
                     OperationStatus plan = new OperationStatus(
                             operation,
-                            body.action().describe(),
+                            operation.describe(),
                             OperationControl.Status.PREPARING,
                             0,
                             null,

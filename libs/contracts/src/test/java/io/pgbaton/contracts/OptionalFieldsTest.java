@@ -3,18 +3,26 @@ package io.pgbaton.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.fleet.FleetSelector;
+import io.pgbaton.contracts.fleet.OperationRequest;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.operation.Operation;
+import io.pgbaton.contracts.operation.OperationAction;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.ArchiveBacklog;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.request.Request;
+import io.pgbaton.contracts.vitals.Binaries;
 import io.pgbaton.contracts.vitals.ServerVitals;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +37,9 @@ class OptionalFieldsTest {
     private static final ArchiveBacklog BACKLOG = new ArchiveBacklog(LSN, new Timeline(2));
     private static final Readiness.Spare SPARE = new Readiness.Spare(8, 8, 1000);
     private static final ServerVitals.Ages AGES = new ServerVitals.Ages(1, 2);
+    private static final FleetSelector ALL = new FleetSelector("*", Map.of(), null);
+    private static final OperationAction DRILL = new OperationAction.Drill();
+    private static final Operation.Stages STAGES = new Operation.Stages(3, 60);
 
     /// A value with and without the optional `fields`.
     record Case(Object empty, Object full, List<String> fields) {}
@@ -51,6 +62,48 @@ class OptionalFieldsTest {
                         new ServerVitals(List.of(), List.of(), null, AGES, Map.of()),
                         new ServerVitals(List.of(), List.of(), null, AGES, Map.of(), slots, List.of("port"), 3L),
                         List.of("logicalSlots", "pendingRestart", "unloggedRelations")),
+                new Case(
+                        new ServerVitals(List.of(), List.of(), null, AGES, Map.of()),
+                        new ServerVitals(
+                                List.of(),
+                                List.of(),
+                                null,
+                                AGES,
+                                Map.of(),
+                                List.of(),
+                                List.of(),
+                                null,
+                                null,
+                                null,
+                                List.of(),
+                                new Binaries(List.of())),
+                        List.of("binaries")),
+                new Case(
+                        new OperationAction.Restart(true, false),
+                        new OperationAction.Restart(true, true),
+                        List.of("restart-2")),
+                new Case(
+                        new OperationRequest(null, null, null, ALL, DRILL, null, null),
+                        new OperationRequest(null, null, null, ALL, DRILL, null, null, true, STAGES),
+                        List.of("ignoreWindow", "stages")),
+                new Case(
+                        OperationTask.enrolled(
+                                new Operation(new RequestId("op"), "alice", Instant.EPOCH, DRILL, 1, 1, null), 0),
+                        OperationTask.enrolled(
+                                        new Operation(
+                                                new RequestId("op"),
+                                                "alice",
+                                                Instant.EPOCH,
+                                                DRILL,
+                                                1,
+                                                1,
+                                                null,
+                                                true,
+                                                STAGES),
+                                        0)
+                                .withDue(Instant.EPOCH)
+                                .withChanged(Instant.EPOCH),
+                        List.of("ignoreWindow", "stages", "due", "changed")),
                 new Case(
                         new Request.ReregisterPrimary(NODE, null),
                         new Request.ReregisterPrimary(NODE, true),

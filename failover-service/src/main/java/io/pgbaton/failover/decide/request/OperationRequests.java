@@ -76,8 +76,8 @@ public record OperationRequests(Situation situation) {
     public void store(
             DecisionBuilder draft, OperationTask task, OperationControl control, @Nullable RequestId request) {
         Operation operation = task.operation();
-        String details = "Operation " + operation.id() + " ("
-                + operation.action().describe() + "): " + control.status().word();
+        String details = "Operation " + operation.id() + " (" + operation.describe() + "): "
+                + control.status().word();
         draft.clear(Milestone.of(Milestone.Kind.OPERATION_PREPARING));
         draft.setPolicy(situation.view().policy().with(situation.managed().with(task, control)));
         draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.OPERATION_ADVANCED, details));

@@ -4,21 +4,35 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.Term;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// One cluster's share of an operation. Clusters start in the order of `position`, which counts from 0.
+/// One cluster's share of an operation. Clusters start in the order of [#earliestStart], and then of `position`, which
+/// counts from 0.
 ///
 /// @param attempt the operation's attempt when this task last changed
-/// @param work the remaining steps of a running task
+/// @param work the remaining steps of a running task, or of one that waits for its next maintenance window
+/// @param due the announced start of a task that stops a server. It only ever moves to a later time (rule P2).
+/// @param changed when a cluster of the first stage completed its steps
 public record OperationTask(
         Operation operation,
         int position,
         Stage stage,
         int attempt,
         String message,
-        @Nullable Work work) {
+        @Nullable Work work,
+        @Nullable Instant due,
+        @Nullable Instant changed) {
+
+    @JsonCreator
+    public OperationTask {}
+
+    public OperationTask(
+            Operation operation, int position, Stage stage, int attempt, String message, @Nullable Work work) {
+        this(operation, position, stage, attempt, message, work, null, null);
+    }
 
     public enum Stage {
         /// The agents are validating the parameters.
@@ -30,7 +44,9 @@ public record OperationTask(
         FAILED,
         DONE,
         SKIPPED,
-        CANCELLED;
+        CANCELLED,
+        /// The cluster was changed in the first stage, and the other clusters wait while it is watched.
+        OBSERVING;
 
         public boolean isFinished() {
             return this == DONE || this == SKIPPED;
@@ -88,6 +104,11 @@ public record OperationTask(
             return Boolean.TRUE.equals(draining);
         }
 
+        /// Returns the work as it was before its first step was prepared.
+        public Work suspended() {
+            return new Work(steps, primary, term, null, gapMillis, failure);
+        }
+
         public Work next() {
             return new Work(steps.subList(1, steps.size()), primary, term, null, gapMillis, failure);
         }
@@ -136,7 +157,23 @@ public record OperationTask(
     }
 
     public OperationTask with(Work next) {
-        return new OperationTask(operation, position, stage, attempt, message, next);
+        return new OperationTask(operation, position, stage, attempt, message, next, due, changed);
+    }
+
+    public OperationTask at(Stage nextStage, int currentAttempt, String nextMessage, @Nullable Work nextWork) {
+        return new OperationTask(operation, position, nextStage, currentAttempt, nextMessage, nextWork, due, changed);
+    }
+
+    public OperationTask withDue(Instant next) {
+        return new OperationTask(operation, position, stage, attempt, message, work, next, changed);
+    }
+
+    public OperationTask withChanged(Instant next) {
+        return new OperationTask(operation, position, stage, attempt, message, work, due, next);
+    }
+
+    public Instant earliestStart() {
+        return due == null ? operation.earliestStart() : due;
     }
 
     public static OperationTask enrolled(Operation operation, int position) {
