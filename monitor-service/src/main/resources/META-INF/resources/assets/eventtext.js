@@ -52,6 +52,8 @@ export const EVENT_TITLES = {
   node_tagged: "Tags changed",
   logical_subscriber_ahead: "Logical subscriber is ahead of the primary",
   operation_changed: "Operation status changed",
+  operation_planned: "Restart or switchover planned",
+  operation_cancelled: "Planned operation canceled",
   operation_applied: "Operation completed",
   operation_failed: "Operation failed",
   role_hook_failed: "Role change command failed",

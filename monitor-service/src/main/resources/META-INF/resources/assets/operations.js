@@ -46,14 +46,14 @@ function row({ operation, description, status, finished, problem: cause, cluster
   const { style, icon, signals } = STATUSES[status] ?? { style: "silence", icon: "cross", signals: [] };
   const buttons = (list.dataset.operates === "true" ? signals : []).flatMap((signal) =>
     [el("button", { type: "button", id: `${signal}-${operation.id}`, click: () => send(operation.id, signal) }, signal), " "]);
-  const running = clusters.filter(({ stage }) => stage === "RUNNING").map(({ cluster, message }) =>
+  const active = clusters.filter(({ stage }) => stage !== "FAILED").map(({ cluster, message }) =>
     el("p.sub", {}, el("a", { href: "/clusters/" + cluster }, cluster), ": ", message));
   return el("li.i-" + style, { "data-testid": "operation-" + operation.id },
     el("span.pill", {}, sign(icon), status.toLowerCase()),
     el("div", {}, el("b", {}, description),
       el("p.sub", {}, el("progress", { value: finished, max: operation.size, "aria-label": "Finished clusters" }),
         ` ${finished} of ${operation.size} clusters · ${operation.by} · `, el("code", {}, operation.id)),
-      cause && el("p", {}, cause), ...running),
+      cause && el("p", {}, cause), ...active),
     when(operation.at ?? operation.created), el("span", {}, ...buttons));
 }
 

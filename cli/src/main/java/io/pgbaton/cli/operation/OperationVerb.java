@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -39,6 +40,11 @@ abstract class OperationVerb implements Verb {
     @Option(names = "--at", paramLabel = "TIME", description = "Start at this time, such as 03:00 or 2027-01-15T03:00")
     private @Nullable String at;
 
+    @Option(
+            names = "--ignore-window",
+            description = "Restart servers and switch over outside the clusters' maintenance windows")
+    private boolean ignoreWindow;
+
     @Override
     public boolean usesHost() {
         return true;
@@ -51,14 +57,18 @@ abstract class OperationVerb implements Verb {
 
     ExitCode run(Session session, FleetSelector selector, Supplier<OperationAction> action) {
         RequestId id = new RequestId(UUID.randomUUID().toString().substring(0, 13));
-        OperationRequest request = new OperationRequest(
+        OperationAction change = CommandFailed.validated(action);
+        Function<Boolean, OperationRequest> requests = dryRun -> new OperationRequest(
                 id,
                 session.operator(),
-                options.isDryRun(),
+                dryRun,
                 selector,
-                CommandFailed.validated(action),
+                change,
                 NumberRange.within("--parallel", parallel, 1, Operation.MAX_PARALLEL),
-                at == null ? null : PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault()));
+                at == null ? null : PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault()),
+                ignoreWindow ? true : null,
+                null);
+        OperationRequest request = requests.apply(options.isDryRun());
         OperationStatus plan = session.failover().start(request);
         OperationWatch watch = new OperationWatch(session, options.isJson());
         if (options.isDryRun()) {

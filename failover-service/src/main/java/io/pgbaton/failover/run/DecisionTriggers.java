@@ -3,6 +3,9 @@ package io.pgbaton.failover.run;
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.operation.ManagedState;
+import io.pgbaton.contracts.operation.OperationControl;
+import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.Marker;
@@ -85,9 +88,19 @@ final class DecisionTriggers {
                 backOff(unchanged, CHECKS_PER_TIMEOUT, CHANGE_INTERVAL);
             case Phase.Unregistered _, Phase.Halted _ -> backOff(unchanged, CHECKS_PER_TIMEOUT, MIN_INTERVAL);
         };
-        return hasPendingOrder(state) || state.view().policy().managedState().hasWork()
+        return hasPendingOrder(state) || isOperationBusy(state.view().policy().managedState())
                 ? shorter(interval, MIN_INTERVAL)
                 : interval;
+    }
+
+    /// A task can wait for days. Changes in other clusters wake it, and its own times need no precision.
+    private static boolean isOperationBusy(ManagedState managed) {
+        OperationTask task = managed.task();
+        OperationControl.Status status =
+                managed.control() == null ? null : managed.control().status();
+        return (task != null && task.stage() == OperationTask.Stage.RUNNING)
+                || status == OperationControl.Status.PREPARING
+                || status == OperationControl.Status.SCHEDULED;
     }
 
     /// Whether the cluster has recently lost its primary, and no other has been chosen yet.

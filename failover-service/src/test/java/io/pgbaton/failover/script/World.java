@@ -175,6 +175,11 @@ public final class World {
         return instant;
     }
 
+    /// Sets the wall clock, which no timeout depends on.
+    public void setClock(Instant time) {
+        instant = time;
+    }
+
     public void run(Duration time) {
         for (long remaining = time.toMillis(); remaining > 0; remaining -= STEP.toMillis()) {
             step();

@@ -152,9 +152,12 @@ public enum EventFact {
     OPERATION(
             "the ID of the operation",
             EventKind.OPERATION_CHANGED,
+            EventKind.OPERATION_PLANNED,
+            EventKind.OPERATION_CANCELLED,
             EventKind.OPERATION_APPLIED,
             EventKind.OPERATION_FAILED),
-    OPERATION_STATUS("the new status, such as running or done", EventKind.OPERATION_CHANGED);
+    OPERATION_STATUS("the new status, such as running or done", EventKind.OPERATION_CHANGED),
+    DUE("the earliest time at which a server is stopped, in ISO 8601", EventKind.OPERATION_PLANNED);
 
     private final String meaning;
 

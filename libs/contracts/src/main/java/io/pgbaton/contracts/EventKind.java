@@ -83,6 +83,10 @@ public enum EventKind {
     REQUEST_REFUSED(Severity.WARNING, "", "an operator request was rejected"),
     REQUEST_FAILED(Severity.ERROR, "", "an operator request failed"),
     OPERATION_CHANGED(Severity.NOTICE, "", "an operation changed its status; reported for its first cluster"),
+    OPERATION_PLANNED(
+            Severity.INFO, "", "an operation will restart a server or switch over in a cluster, or was postponed"),
+    OPERATION_CANCELLED(
+            Severity.INFO, "", "an operation was canceled before it completed the steps announced for a cluster"),
     OPERATION_APPLIED(Severity.INFO, "", "an operation was completed on a cluster"),
     OPERATION_FAILED(Severity.ERROR, "", "an operation failed on a cluster, and stopped"),
     CLUSTER_CLEANUP(Severity.NOTICE, "cluster_cleanup", "history samples were deleted at an operator's request"),

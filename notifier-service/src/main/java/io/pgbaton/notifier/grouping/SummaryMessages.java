@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.grouping;
 
 import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventFact;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
@@ -48,7 +49,7 @@ final class SummaryMessages {
         Map<String, Set<String>> byDescription = new TreeMap<>();
         all.forEach(each -> byDescription
                 .computeIfAbsent(describe(each.notice()), _ -> new TreeSet<>())
-                .add(each.event().cluster().name()));
+                .add(nameIn(each.event())));
         ClusterEvent event = new ClusterEvent(
                 id,
                 now,
@@ -56,6 +57,12 @@ final class SummaryMessages {
                 new ClusterEvent.Subject(KIND, null, Term.NONE, null),
                 new ClusterEvent.Outcome(true, severity(all), sentence(all, byDescription), names(byDescription)));
         return Delivery.of(new Notice(event, transition, IncidentKey.MANY, ""), first.subscription(), first.target());
+    }
+
+    /// An announcement is of no use without its time.
+    private static String nameIn(ClusterEvent event) {
+        String due = event.outcome().data().get(EventFact.DUE.wireName());
+        return event.cluster().name() + (due == null ? "" : " (due " + due + ")");
     }
 
     /// Builds the digest of the period that ends at `end`, with one line per event.

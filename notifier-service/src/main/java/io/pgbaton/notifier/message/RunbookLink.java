@@ -35,6 +35,7 @@ public record RunbookLink(String page, Optional<URI> url) {
             case CHILD_NODE_DISCONNECT, SYNCHRONOUS_DEGRADED, SERVER_DEGRADED, ARCHIVE_GAP ->
                 "troubleshooting/replication-problems.md";
             case VIEW_RESTORED, KAFKA_UNREACHABLE, KAFKA_RESTORED -> "troubleshooting/kafka-outage.md";
+            case OPERATION_PLANNED, OPERATION_CANCELLED -> "operations/fleet-operations.md#maintenance-windows";
             case OPERATION_FAILED -> "operations/fleet-operations.md#when-an-operation-fails";
             case LOGICAL_SUBSCRIBER_AHEAD -> "operations/logical-replication.md#data-loss-on-postgresql-16";
             case ROLE_HOOK_FAILED -> "operations/role-hooks.md";

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Severity;
 import io.pgbaton.notifier.Events;
 import io.pgbaton.notifier.delivery.Delivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
+import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.message.EventMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +30,24 @@ class OmittedEntriesTest {
     void digestGivesNumberOfListedEvents() {
         assertThat(digestOf(99).outcome().details()).startsWith("99 events: ");
         assertThat(digestOf(150).outcome().details()).startsWith("150 events (only the first 99 are listed): ");
+    }
+
+    @Test
+    void groupedAnnouncementsKeepTheirTimes() {
+        ClusterEvent plain = Events.of(EventKind.OPERATION_PLANNED, "orders", "planned");
+        ClusterEvent planned = new ClusterEvent(
+                plain.id(),
+                plain.at(),
+                plain.cluster(),
+                plain.subject(),
+                new ClusterEvent.Outcome(true, Severity.INFO, "planned", Map.of("due", "2027-01-09T01:00:00Z")));
+        Delivery delivery = Events.delivery(planned, "team", new ReceiverId("email", "dba@example.com"));
+
+        assertThat(SummaryMessages.of(List.of(delivery), IncidentTransition.PASSES, Events.AT)
+                        .event()
+                        .outcome()
+                        .data())
+                .containsValue("orders (due 2027-01-09T01:00:00Z)");
     }
 
     @Test

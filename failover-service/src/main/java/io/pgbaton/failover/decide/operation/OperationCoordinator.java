@@ -44,7 +44,7 @@ public record OperationCoordinator(Situation situation, DecisionBuilder draft) {
         }
         if (invitation.isPresent()) {
             draft.clear(FreshFacts.SENT);
-            TaskRunner.write(
+            TaskWriter.write(
                     situation,
                     draft,
                     situation.managed().with(invitation.get(), null),
@@ -88,9 +88,8 @@ public record OperationCoordinator(Situation situation, DecisionBuilder draft) {
     private void failIfOrphaned(OperationTask task) {
         if (task.work() != null && draft.hasWaited(Milestone.Kind.TASK_WAITING, ORPHAN_TIMEOUT)) {
             String why = "the status of operation " + task.operation().id() + " is unknown";
-            OperationTask failed = new OperationTask(
-                    task.operation(), task.position(), OperationTask.Stage.FAILED, task.attempt(), why, null);
-            TaskRunner.write(situation, draft, situation.managed().with(failed, null), why);
+            OperationTask failed = task.at(OperationTask.Stage.FAILED, task.attempt(), why, null);
+            TaskWriter.write(situation, draft, situation.managed().with(failed, null), why);
         }
     }
 

@@ -13,6 +13,7 @@ import io.pgbaton.contracts.request.Request;
 import io.pgbaton.contracts.request.ServiceAction;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
 import io.pgbaton.failover.decide.state.Situation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,10 @@ public record TaskPlan(Situation situation, Operation operation) {
         return Stream.of(kinds)
                 .map(kind -> new TaskStep(kind, situation.primary()))
                 .toList();
+    }
+
+    TaskSchedule schedule() {
+        return new TaskSchedule(situation, operation);
     }
 
     boolean stopsServer() {
@@ -169,6 +174,11 @@ public record TaskPlan(Situation situation, Operation operation) {
 
         OperationStatus.ClusterProgress plan =
                 new OperationStatus.ClusterProgress(cluster, Stage.WAITING, String.join("; ", lines), lines, List.of());
+        if (informed ? stopsServer() : mayStopServer()) {
+            Instant due = schedule().due();
+            Optional<String> when = schedule().describe(due);
+            plan = (when.isPresent() ? plan.with(Stage.WAITING, when.get()) : plan).withDue(due);
+        }
         for (String warning : warnings) {
             plan = plan.withWarning(warning);
         }

@@ -1,13 +1,10 @@
 package io.pgbaton.failover.decide.operation;
 
-import io.pgbaton.contracts.EventKind;
-import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.operation.ManagedState;
-import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationControl.Status;
 import io.pgbaton.contracts.operation.OperationTask;
 import io.pgbaton.contracts.operation.OperationTask.Stage;
@@ -15,19 +12,17 @@ import io.pgbaton.contracts.operation.OperationTask.StepKind;
 import io.pgbaton.contracts.operation.OperationTask.TaskStep;
 import io.pgbaton.contracts.operation.OperationTask.Work;
 import io.pgbaton.contracts.request.ServiceAction;
-import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.failover.decide.request.FreshFacts;
 import io.pgbaton.failover.decide.request.SwitchoverStart;
 import io.pgbaton.failover.decide.state.DecisionBuilder;
-import io.pgbaton.failover.decide.state.EventDraft;
 import io.pgbaton.failover.decide.state.Milestone;
 import io.pgbaton.failover.decide.state.OperationProgress;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Advances one cluster's task. A step and its command are written in one transaction, so another instance
 /// neither repeats nor skips it (rule P3).
@@ -44,12 +39,16 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
     private static final Duration RESEND_INTERVAL = Duration.ofSeconds(75);
 
     void decide() {
-        switch (task.stage()) {
-            case VALIDATING -> validate();
-            case WAITING -> start();
-            case RUNNING -> run(Objects.requireNonNull(task.work()));
-            case FAILED -> retry();
-            case REJECTED, DONE, SKIPPED, CANCELLED -> {}
+        try {
+            switch (task.stage()) {
+                case VALIDATING -> validate();
+                case WAITING -> start();
+                case RUNNING -> run(Objects.requireNonNull(task.work()));
+                case FAILED -> retry();
+                case REJECTED, DONE, SKIPPED, CANCELLED, OBSERVING -> {}
+            }
+        } catch (DateTimeException e) {
+            writer().fail("the maintenance window cannot be used: " + e.getMessage());
         }
     }
 
@@ -60,35 +59,57 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         }
         Optional<String> rejection = plan().kind().validate(plan());
         if (rejection.isPresent()) {
-            store(Stage.REJECTED, rejection.get(), null);
+            writer().store(Stage.REJECTED, rejection.get(), null);
         } else if (!task.operation().action().needsValidation()
                 || checks().missingReport().or(plan().answers()::missing).isEmpty()
                 || draft.hasWaited(Milestone.Kind.TASK_WAITING, READINESS_TIMEOUT)) {
-            store(Stage.WAITING, "", null);
+            writer().store(Stage.WAITING, "", null);
         }
     }
 
     private void retry() {
-        if (progress.status() == Status.RUNNING
-                && task.attempt() < progress.control().attempt()) {
-            boolean skip = progress.control().skipFailed();
-            store(skip ? Stage.SKIPPED : Stage.WAITING, skip ? "skipped after a failure: " + task.message() : "", null);
+        if (progress.status() != Status.RUNNING
+                || task.attempt() >= progress.control().attempt()) {
+            return;
+        }
+        if (progress.control().skipFailed()) {
+            writer().store(Stage.SKIPPED, "skipped after a failure: " + task.message(), null);
+        } else {
+            writer().store(Stage.WAITING, "", null);
         }
     }
 
     private void start() {
-        if (!progress.mayStart(situation.view().cluster())) {
-            stopTimer();
+        Work rest = task.work();
+        if (progress.status().hasEnded() && task.due() != null) {
+            writer().cancel(rest == null ? "cancelled while it was waiting" : "cancelled before its remaining steps");
+        } else if (needsAnnouncement()) {
+            writer().announce(plan().schedule().due(), rest);
+        } else if (!progress.mayStart(situation.view().cluster())
+                || (task.due() != null && situation.now().instant().isBefore(task.due()))) {
+            writer().stopTimer();
         } else if (situation.view().wasRemoved()) {
-            store(Stage.SKIPPED, "the cluster was removed", null);
+            writer().store(Stage.SKIPPED, "the cluster was removed", null);
+        } else if (rest != null) {
+            continueWith(situation.managed(), rest);
         } else if (!plan().mayStopServer() || !FreshFacts.arePending(situation, draft)) {
-            plan().obstacle().ifPresentOrElse(why -> await("not ready: " + why, READINESS_TIMEOUT), this::begin);
+            plan().obstacle()
+                    .ifPresentOrElse(why -> writer().await("not ready: " + why, READINESS_TIMEOUT), this::begin);
         }
+    }
+
+    /// A task that stops a server is announced before it starts, and again whenever it misses a window.
+    private boolean needsAnnouncement() {
+        return (progress.status() == Status.RUNNING || progress.status() == Status.SCHEDULED)
+                && !situation.view().wasRemoved()
+                && (task.due() == null
+                        ? plan().stopsServer()
+                        : plan().schedule().due().isAfter(task.due()));
     }
 
     private void begin() {
         if (plan().isUnnecessary()) {
-            store(Stage.SKIPPED, TaskPlan.NOTHING_TO_DO, null);
+            writer().skip();
             return;
         }
         draft.clear(Milestone.of(Milestone.Kind.LEASE_CHANGE_ADOPTED));
@@ -101,23 +122,29 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
 
     private void run(Work work) {
         if (progress.status().hasEnded()) {
-            store(Stage.CANCELLED, "cancelled at the step: " + task.message(), null);
+            writer().cancel("cancelled at the step: " + task.message());
             return;
         }
         if (situation.view().wasRemoved()) {
-            store(Stage.SKIPPED, "the cluster was removed", null);
+            writer().store(Stage.SKIPPED, "the cluster was removed", null);
+            return;
+        }
+        boolean aboutToStop =
+                work.begun() == null && work.steps().getFirst().kind().stopsServer();
+        // After a failed check, a drill must not leave the clients on that primary.
+        if (aboutToStop && work.failure() == null && !plan().schedule().isOpen()) {
+            postpone(work);
             return;
         }
         boolean held =
                 work.begun() == null && (progress.status() == Status.PAUSED || progress.status() == Status.SCHEDULED);
         if (held && plan().kind().isRepeatable()) {
-            // A running site switch makes the nodes of both sites voters.
-            store(Stage.WAITING, "", null);
+            writer().store(Stage.WAITING, "", null);
             return;
         }
         boolean draining = work.drains() && work.begun() == null;
         if (held) {
-            stopTimer();
+            writer().stopTimer();
             if (draining) {
                 drain(work, false);
             }
@@ -126,27 +153,38 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         if (draining && !draft.hasWaited(Milestone.Kind.TASK_WAITING, drainTime())) {
             return;
         }
-        if (work.begun() == null
-                && work.steps().getFirst().kind().stopsServer()
-                && FreshFacts.arePending(situation, draft)) {
+        if (aboutToStop && FreshFacts.arePending(situation, draft)) {
             return;
         }
         switch (new StepCheck(plan(), work).evaluate()) {
             case StepCheck.CheckFailed(String why) ->
                 continueWith(situation.managed(), work.withFailure(why).next());
-            case StepCheck.Failed(String why) -> fail(why);
+            case StepCheck.Failed(String why) -> writer().fail(why);
             case StepCheck.Ready _ when needsDrain(work) -> drain(work, true);
             case StepCheck.Waiting _ when draining && isAnotherStandbyDown(work) -> drain(work, false);
             case StepCheck.Ready(NodeId node) -> execute(work, node);
             case StepCheck.Complete _ -> continueWith(situation.managed(), work.next());
             case StepCheck.Waiting(String why) -> awaitStep(work, task.message() + " timed out: " + why);
             case StepCheck.NotRestarted(NodeId node) -> {
-                await(situation.name(node) + " did not restart; see its agent's log", STEP_TIMEOUT);
+                writer().await(situation.name(node) + " did not restart; see its agent's log", STEP_TIMEOUT);
                 if (!draft.hasChange() && draft.hasWaited(Milestone.Kind.RESTART_SENT, RESEND_INTERVAL)) {
-                    restartStandby(node);
+                    resend(work, node);
                 }
             }
         }
+    }
+
+    private void resend(Work work, NodeId standby) {
+        if (plan().schedule().isOpen()) {
+            restartStandby(standby);
+        } else {
+            postpone(work);
+        }
+    }
+
+    /// Between two steps, all servers are running, so the cluster can wait for its next window (rule P8).
+    private void postpone(Work work) {
+        writer().announce(plan().schedule().due(), plan().kind().isRepeatable() ? null : work.suspended());
     }
 
     private Duration drainTime() {
@@ -169,16 +207,16 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
     }
 
     private void drain(Work work, boolean drains) {
-        store(Stage.RUNNING, task.message(), work.withDraining(drains));
+        writer().store(Stage.RUNNING, task.message(), work.withDraining(drains));
     }
 
     /// `target` is the standby to restart, or the next primary.
     private void execute(Work work, NodeId target) {
         TaskStep step = work.steps().getFirst();
-        store(
-                Stage.RUNNING,
-                task.message(),
-                work.begin(situation.primary(), situation.view().term(), checks().serverStart(step.node())));
+        writer().store(
+                        Stage.RUNNING,
+                        task.message(),
+                        work.begin(situation.primary(), situation.view().term(), checks().serverStart(step.node())));
         draft.clear(FreshFacts.SENT);
         if (step.kind() == StepKind.RESTART_STANDBY) {
             restartStandby(target);
@@ -205,17 +243,14 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
 
     private void continueWith(ManagedState state, Work work) {
         if (!work.steps().isEmpty()) {
-            store(state, Stage.RUNNING, plan().describe(work.steps().getFirst()), work);
+            writer().store(state, Stage.RUNNING, plan().describe(work.steps().getFirst()), work);
         } else if (work.failure() != null) {
-            fail(work.failure());
+            writer().fail(work.failure());
         } else {
-            complete(plan().kind().completed(plan(), state, work), plan().kind().result(plan(), work));
+            writer().complete(
+                            plan().kind().completed(plan(), state, work),
+                            plan().kind().result(plan(), work));
         }
-    }
-
-    private void complete(ManagedState state, String result) {
-        store(state, Stage.DONE, result, null);
-        draft.emit(event(EventKind.OPERATION_APPLIED, "completed: " + result));
     }
 
     /// The timeout of a step that has begun counts only the time without progress.
@@ -223,67 +258,18 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         StepKind kind = work.steps().getFirst().kind();
         // These steps of a drill wait for the user's command and for a rejoin.
         if (work.begun() == null && kind != StepKind.DRILL_CHECK && kind != StepKind.SWITCH_BACK) {
-            await(failure, NEXT_STEP_TIMEOUT);
+            writer().await(failure, NEXT_STEP_TIMEOUT);
         } else if (checks().isServerProgressing()
                 || (checks().isStandbyCatchingUp()
                         && !draft.hasWaited(Milestone.Kind.TASK_CATCHING_UP, CATCH_UP_TIMEOUT))) {
-            stopTimer();
+            writer().stopTimer();
         } else {
-            await(failure, STEP_TIMEOUT);
+            writer().await(failure, STEP_TIMEOUT);
         }
     }
 
-    private void await(String failure, Duration timeout) {
-        if (draft.hasWaited(Milestone.Kind.TASK_WAITING, timeout)) {
-            fail(failure);
-        }
-    }
-
-    private void stopTimer() {
-        Milestone timer = Milestone.of(Milestone.Kind.TASK_WAITING);
-        if (situation.isMarked(timer)) {
-            draft.clear(timer);
-        }
-    }
-
-    private void fail(String why) {
-        store(Stage.FAILED, why, null);
-        draft.emit(event(EventKind.OPERATION_FAILED, "failed: " + why).failed());
-    }
-
-    private EventDraft event(EventKind kind, String outcome) {
-        Operation operation = task.operation();
-        return EventDraft.of(
-                        kind,
-                        "Operation " + operation.id() + " of " + operation.by() + " ("
-                                + operation.action().describe() + ") " + outcome)
-                .with("operation", operation.id().value());
-    }
-
-    private void store(Stage stage, String message, @Nullable Work work) {
-        store(situation.managed(), stage, message, work);
-    }
-
-    private void store(ManagedState state, Stage stage, String message, @Nullable Work work) {
-        OperationTask next = new OperationTask(
-                task.operation(),
-                task.position(),
-                stage,
-                progress.control().attempt(),
-                PrintableText.shortened(message, 600),
-                work);
-        write(
-                situation,
-                draft,
-                state.with(next, state.control()),
-                "Operation " + task.operation().id() + ": " + stage.word());
-    }
-
-    static void write(Situation situation, DecisionBuilder draft, ManagedState state, String details) {
-        draft.clear(Milestone.of(Milestone.Kind.TASK_WAITING));
-        draft.clear(Milestone.of(Milestone.Kind.TASK_CATCHING_UP));
-        draft.setPolicy(situation.view().policy().with(state));
-        draft.phase(situation.view().phase(), new DecisionBuilder.Justification(Reason.OPERATION_ADVANCED, details));
+    private TaskWriter writer() {
+        return new TaskWriter(situation, draft, task, progress.control().attempt());
     }
 
     private TaskPlan plan() {

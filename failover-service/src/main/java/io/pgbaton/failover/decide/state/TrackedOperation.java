@@ -5,6 +5,7 @@ import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.OperationTask;
+import java.util.Comparator;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -50,6 +51,7 @@ final class TrackedOperation {
                     blocker(control).isPresent(),
                     members.values().stream()
                             .filter(member -> !member.task().stage().isFinished())
+                            .sorted(Comparator.comparing(member -> member.task().earliestStart()))
                             .limit(operation().parallel())
                             .map(Member::cluster)
                             .collect(Collectors.toCollection(TreeSet::new)));
@@ -81,7 +83,8 @@ final class TrackedOperation {
                                 .map(member -> new OperationStatus.ClusterProgress(
                                         member.cluster(),
                                         stage(member.task(), current),
-                                        member.task().message()))
+                                        member.task().message())
+                                        .withDue(member.task().due()))
                                 .toList()));
     }
 
