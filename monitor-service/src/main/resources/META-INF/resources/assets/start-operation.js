@@ -12,13 +12,21 @@ import { openDialog } from "./dialog.js";
 const MAX_PLANS_SHOWN = 20;
 const CLUSTERS = { name: "clusters", label: "Clusters, such as orders, eu-* or *", required: true };
 const PARALLEL = { name: "parallel", label: "Clusters at a time", type: "number", value: 1, min: 1, max: 500, required: true };
+const STAGES = [
+  { name: "first", label: "Clusters in a first stage (optional)", type: "number", min: 1, max: 12000 },
+  { name: "wait", label: "Minutes to watch the first stage", type: "number", value: 15, min: 1, max: 43200, required: true },
+];
+const IGNORE_WINDOW = { name: "ignoreWindow", label: "Ignore maintenance windows", type: "checkbox" };
 /** @type {Record<string, OperationKind>} */
 const KINDS = {
   restart: {
     title: "Rolling restart",
     text: "Restarts the standbys one at a time, and then the primary. Clients are disconnected.",
-    fields: [{ name: "pending", label: "Only servers with a pending restart", type: "checkbox" }],
-    action: ({ pending }) => ({ type: "restart", pending }),
+    fields: [
+      { name: "pending", label: "Only servers with a pending restart", type: "checkbox" },
+      { name: "outdated", label: "Only servers whose programs or libraries were replaced", type: "checkbox" },
+    ],
+    action: ({ pending, outdated }) => ({ type: "restart", pending, outdated }),
   },
   evacuate: {
     title: "Evacuation",
@@ -44,8 +52,15 @@ const KINDS = {
  * @returns {Promise<{ operation: { id: string }, clusters: ClusterPlan[] }>}
  */
 function submit(kind, values, dryRun) {
-  return post("/api/v1/operations",
-    { by: "web UI", dryRun, selector: { name: values.clusters }, action: kind.action(values), parallel: Number(values.parallel) });
+  return post("/api/v1/operations", {
+    by: "web UI",
+    dryRun,
+    selector: { name: values.clusters },
+    action: kind.action(values),
+    parallel: Number(values.parallel),
+    ignoreWindow: values.ignoreWindow,
+    stages: values.first ? { first: Number(values.first), waitSeconds: 60 * Number(values.wait) } : undefined,
+  });
 }
 
 /**
@@ -65,7 +80,7 @@ for (const [name, kind] of Object.entries(KINDS)) {
     title: kind.title,
     text: kind.text,
     // The untyped dialog module infers this type from its default value.
-    fields: /** @type {never[]} */ ([CLUSTERS, ...kind.fields, PARALLEL]),
+    fields: /** @type {never[]} */ ([CLUSTERS, ...kind.fields, PARALLEL, ...STAGES, IGNORE_WINDOW]),
     button: "Start",
     check: async (/** @type {Values} */ values) => preview((await submit(kind, values, true)).clusters),
     act: async (/** @type {Values} */ values) =>

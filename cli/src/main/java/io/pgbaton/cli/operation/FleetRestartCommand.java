@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Examples:",
             "  pgbaton fleet restart --pending --parallel 10",
+            "  pgbaton fleet restart --outdated --first-stage 3 --stage-wait 2h --parallel 10",
             "  pgbaton fleet restart --label tier=2 --dry-run"
         })
 public final class FleetRestartCommand extends OperationVerb {

@@ -7,6 +7,7 @@ import io.pgbaton.cli.request.RequestOptions;
 import io.pgbaton.cli.session.NumberRange;
 import io.pgbaton.cli.session.PointInTime;
 import io.pgbaton.cli.session.Session;
+import io.pgbaton.cli.session.TimeSpan;
 import io.pgbaton.cli.session.Verb;
 import io.pgbaton.contracts.fleet.FleetSelector;
 import io.pgbaton.contracts.fleet.OperationRequest;
@@ -15,9 +16,11 @@ import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationAction;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.OperationTask;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +48,18 @@ abstract class OperationVerb implements Verb {
             description = "Restart servers and switch over outside the clusters' maintenance windows")
     private boolean ignoreWindow;
 
+    @Option(
+            names = "--first-stage",
+            paramLabel = "N",
+            description = "Change N clusters first, and the others only if those stay healthy for --stage-wait")
+    private @Nullable Integer firstStage;
+
+    @Option(
+            names = "--stage-wait",
+            paramLabel = "TIME",
+            description = "Time to watch the first stage, such as 2h (default: 15min)")
+    private @Nullable String stageWait;
+
     @Override
     public boolean usesHost() {
         return true;
@@ -67,8 +82,13 @@ abstract class OperationVerb implements Verb {
                 NumberRange.within("--parallel", parallel, 1, Operation.MAX_PARALLEL),
                 at == null ? null : PointInTime.parse("--at", at, Instant.now(), ZoneId.systemDefault()),
                 ignoreWindow ? true : null,
-                null);
+                stages());
         OperationRequest request = requests.apply(options.isDryRun());
+        // An older service would ignore the stages, and change all clusters.
+        if (request.stages() != null
+                && session.failover().start(requests.apply(true)).operation().stages() == null) {
+            throw CommandFailed.badConfig("the failover service does not support --first-stage: upgrade it first");
+        }
         OperationStatus plan = session.failover().start(request);
         OperationWatch watch = new OperationWatch(session, options.isJson());
         if (options.isDryRun()) {
@@ -86,5 +106,17 @@ abstract class OperationVerb implements Verb {
         session.progress("operation " + id + " continues if you interrupt this command; see `pgbaton operation show "
                 + id + "`");
         return watch.follow(plan, options.timeout(OperationWatch.UNLIMITED));
+    }
+
+    private Operation.@Nullable Stages stages() {
+        if (firstStage == null && stageWait != null) {
+            throw CommandFailed.badConfig("--stage-wait requires --first-stage");
+        }
+        if (firstStage == null) {
+            return null;
+        }
+        int first = firstStage;
+        Duration wait = TimeSpan.parse("--stage-wait", Objects.requireNonNullElse(stageWait, "15min"));
+        return CommandFailed.validated(() -> new Operation.Stages(first, wait.toSeconds()));
     }
 }

@@ -291,14 +291,16 @@ public final class LogReader implements AutoCloseable {
         consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
     }
 
-    /// Whether the event can affect a request's status or an explanation, which every instance serves. A malformed
-    /// event passes, so that it is counted. Only a partition's owner verifies the other events, because it reports
-    /// the forged ones (rule D3).
+    /// Whether the event can affect a request's status or an explanation, which every instance serves, or is a
+    /// finding, which the next owner may need (rule P9). A malformed event passes, so that it is counted. Only a
+    /// partition's owner verifies the other events, because it reports the forged ones (rule D3).
     private static boolean isNeededByEveryInstance(byte @Nullable [] event) {
         return RecordSummary.read(Topic.EVENTS, event)
                 .map(summary -> summary.answers()
                         || EventKind.named(summary.type())
-                                .filter(kind -> kind == EventKind.DECISION_EXPLAINED || RequestLedger.mayComplete(kind))
+                                .filter(kind -> kind == EventKind.DECISION_EXPLAINED
+                                        || kind == EventKind.FINDING_OPENED
+                                        || RequestLedger.mayComplete(kind))
                                 .isPresent())
                 .orElse(true);
     }

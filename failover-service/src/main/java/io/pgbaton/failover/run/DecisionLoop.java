@@ -168,6 +168,7 @@ public final class DecisionLoop {
             }
             case Inbound.EventIn(var event) -> {
                 readModels.onEvent(event);
+                operations.onEvent(event);
                 ClusterRun known = clusters.get(event.cluster());
                 RequestId answered = event.subject().request();
                 if (known != null && answered != null) {

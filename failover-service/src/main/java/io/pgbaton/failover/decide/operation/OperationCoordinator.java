@@ -109,7 +109,7 @@ public record OperationCoordinator(Situation situation, DecisionBuilder draft) {
                 if (progress.blocked()) {
                     yield Status.FAILED;
                 }
-                yield progress.enrolled() && progress.window().isEmpty() ? Status.DONE : Status.RUNNING;
+                yield progress.enrolled() && progress.finished() ? Status.DONE : Status.RUNNING;
             }
             case PAUSED, FAILED, DONE, CANCELLED, REFUSED -> progress.status();
         };

@@ -44,8 +44,9 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
                 case VALIDATING -> validate();
                 case WAITING -> start();
                 case RUNNING -> run(Objects.requireNonNull(task.work()));
+                case OBSERVING -> new FirstStageWatch(plan(), writer(), progress).decide();
                 case FAILED -> retry();
-                case REJECTED, DONE, SKIPPED, CANCELLED, OBSERVING -> {}
+                case REJECTED, DONE, SKIPPED, CANCELLED -> {}
             }
         } catch (DateTimeException e) {
             writer().fail("the maintenance window cannot be used: " + e.getMessage());
@@ -74,6 +75,8 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         }
         if (progress.control().skipFailed()) {
             writer().store(Stage.SKIPPED, "skipped after a failure: " + task.message(), null);
+        } else if (task.changed() != null) {
+            writer().observe(situation.managed(), "changed in the first stage");
         } else {
             writer().store(Stage.WAITING, "", null);
         }
@@ -249,7 +252,8 @@ record TaskRunner(Situation situation, DecisionBuilder draft, OperationTask task
         } else {
             writer().complete(
                             plan().kind().completed(plan(), state, work),
-                            plan().kind().result(plan(), work));
+                            plan().kind().result(plan(), work),
+                            progress.firstStage());
         }
     }
 

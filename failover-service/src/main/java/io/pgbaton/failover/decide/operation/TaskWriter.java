@@ -62,8 +62,17 @@ record TaskWriter(Situation situation, DecisionBuilder draft, OperationTask task
                 .with("due", due.truncatedTo(ChronoUnit.SECONDS).toString()));
     }
 
-    void complete(ManagedState state, String result) {
-        store(state, Stage.DONE, result, null);
+    void observe(ManagedState state, String result) {
+        new TaskWriter(situation, draft, task.withChanged(situation.now().instant()), attempt)
+                .store(state, Stage.OBSERVING, result, null);
+    }
+
+    void complete(ManagedState state, String result, boolean firstStage) {
+        if (firstStage) {
+            observe(state, result);
+        } else {
+            store(state, Stage.DONE, result, null);
+        }
         draft.emit(event(EventKind.OPERATION_APPLIED, "completed: " + result));
     }
 

@@ -1,5 +1,8 @@
 package io.pgbaton.failover.decide.state;
 
+import io.pgbaton.contracts.ClusterEvent;
+import io.pgbaton.contracts.EventKind;
+import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.RequestId;
@@ -22,7 +25,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The operations of the whole fleet, rebuilt from the views and requests that every instance reads.
+/// The operations of the whole fleet, rebuilt from the views, requests and findings that every instance reads.
 /// Thread-safe.
 public final class OperationIndex {
 
@@ -39,7 +42,26 @@ public final class OperationIndex {
     private final SequencedMap<RequestId, Integer> ended = new LinkedHashMap<>();
     private final Set<TrackedOperation> changed = new LinkedHashSet<>();
     private final Set<ClusterId> invited = new TreeSet<>();
+    private final Map<ClusterId, Finding> findings = new HashMap<>();
     private int endedTasks;
+
+    /// A problem that the monitor has detected.
+    public record Finding(Instant opened, String message) {}
+
+    /// Keeps each cluster's newest finding. A notice, such as a pending restart, is an expected result of operations.
+    public synchronized void onEvent(ClusterEvent event) {
+        if (event.knownKind().filter(EventKind.FINDING_OPENED::equals).isPresent()
+                && event.outcome().severity().compareTo(Severity.WARNING) >= 0
+                && findingSince(event.cluster(), event.at()).isEmpty()) {
+            findings.put(
+                    event.cluster(), new Finding(event.at(), event.outcome().details()));
+        }
+    }
+
+    public synchronized Optional<Finding> findingSince(ClusterId cluster, Instant since) {
+        return Optional.ofNullable(findings.get(cluster))
+                .filter(finding -> finding.opened().isAfter(since));
+    }
 
     public synchronized void onRequest(Request request) {
         if (request.wish() instanceof Request.StartOperation(Operation operation, List<ClusterId> clusters)) {

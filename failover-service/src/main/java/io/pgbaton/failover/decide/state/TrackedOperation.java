@@ -5,12 +5,18 @@ import io.pgbaton.contracts.operation.Operation;
 import io.pgbaton.contracts.operation.OperationControl;
 import io.pgbaton.contracts.operation.OperationStatus;
 import io.pgbaton.contracts.operation.OperationTask;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The tasks of one operation, collected from the views of its clusters.
@@ -19,14 +25,26 @@ final class TrackedOperation {
     private record Member(ClusterId cluster, OperationTask task) {}
 
     private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final NavigableSet<Member> queue =
+            new TreeSet<>(Comparator.comparing((Member member) -> member.task().earliestStart())
+                    .thenComparingInt(member -> member.task().position()));
+    private final Map<OperationTask.Stage, Integer> counts = new EnumMap<>(OperationTask.Stage.class);
     private @Nullable OperationControl control;
     private @Nullable OperationProgress cached;
 
     /// Returns whether anything changed.
     boolean update(ClusterId cluster, OperationTask task, @Nullable OperationControl latest) {
         Member next = new Member(cluster, task);
-        boolean changed =
-                !next.equals(members.put(task.position(), next)) || (latest != null && !latest.equals(control));
+        Member previous = members.put(task.position(), next);
+        if (previous != null) {
+            queue.remove(previous);
+            counts.merge(previous.task().stage(), -1, Integer::sum);
+        }
+        counts.merge(task.stage(), 1, Integer::sum);
+        if (!task.stage().isFinished() && task.stage() != OperationTask.Stage.OBSERVING) {
+            queue.add(next);
+        }
+        boolean changed = !next.equals(previous) || (latest != null && !latest.equals(control));
         control = latest == null ? control : latest;
         cached = changed ? null : cached;
         return changed;
@@ -43,20 +61,44 @@ final class TrackedOperation {
     /// Returns empty until the view of the first cluster has been read.
     Optional<OperationProgress> progress() {
         if (cached == null && control != null) {
-            cached = new OperationProgress(
-                    control,
-                    members.size() == operation().size(),
-                    members.values().stream()
-                            .anyMatch(member -> member.task().stage() == OperationTask.Stage.VALIDATING),
-                    blocker(control).isPresent(),
-                    members.values().stream()
-                            .filter(member -> !member.task().stage().isFinished())
-                            .sorted(Comparator.comparing(member -> member.task().earliestStart()))
-                            .limit(operation().parallel())
-                            .map(Member::cluster)
-                            .collect(Collectors.toCollection(TreeSet::new)));
+            cached = progress(control);
         }
         return Optional.ofNullable(cached);
+    }
+
+    /// A cluster that was skipped proves nothing, so another one takes its place in the first stage.
+    private OperationProgress progress(OperationControl current) {
+        Operation.Stages stages = operation().stages();
+        boolean enrolled = members.size() == operation().size();
+        int observing = count(OperationTask.Stage.OBSERVING);
+        int slots = operation().parallel();
+        boolean firstStage = false;
+        Instant observedUntil = null;
+        if (stages != null && count(OperationTask.Stage.DONE) < stages.first() && !(enrolled && queue.isEmpty())) {
+            firstStage = true;
+            slots = Math.clamp(stages.first() - count(OperationTask.Stage.DONE) - observing, 0, slots);
+            observedUntil = slots > 0 ? null : lastChange().plusSeconds(stages.waitSeconds());
+        }
+        return new OperationProgress(
+                current,
+                enrolled,
+                count(OperationTask.Stage.VALIDATING) > 0,
+                blocker(current).isPresent(),
+                queue.isEmpty() && observing == 0,
+                queue.stream().limit(slots).map(Member::cluster).collect(Collectors.toCollection(TreeSet::new)),
+                firstStage,
+                observedUntil);
+    }
+
+    private int count(OperationTask.Stage stage) {
+        return counts.getOrDefault(stage, 0);
+    }
+
+    private Instant lastChange() {
+        return members.values().stream()
+                .flatMap(member -> Stream.ofNullable(member.task().changed()))
+                .max(Comparator.naturalOrder())
+                .orElse(operation().created());
     }
 
     private Optional<Member> blocker(OperationControl current) {
@@ -71,7 +113,7 @@ final class TrackedOperation {
         return Optional.ofNullable(control)
                 .map(current -> new OperationStatus(
                         operation(),
-                        operation().action().describe(),
+                        operation().describe(),
                         current.status(),
                         current.status() == OperationControl.Status.DONE
                                 ? operation().size()
@@ -80,12 +122,20 @@ final class TrackedOperation {
                                         .count(),
                         problem(current),
                         members.values().stream()
-                                .map(member -> new OperationStatus.ClusterProgress(
-                                        member.cluster(),
-                                        stage(member.task(), current),
-                                        member.task().message())
-                                        .withDue(member.task().due()))
+                                .map(member -> describe(member, current))
                                 .toList()));
+    }
+
+    private OperationStatus.ClusterProgress describe(Member member, OperationControl current) {
+        OperationTask task = member.task();
+        OperationTask.Stage stage = stage(task, current);
+        String until = progress()
+                .map(OperationProgress::observedUntil)
+                .filter(_ -> stage == OperationTask.Stage.OBSERVING)
+                .map(end -> "; the other clusters wait until " + end.truncatedTo(ChronoUnit.SECONDS))
+                .orElse("");
+        return new OperationStatus.ClusterProgress(member.cluster(), stage, task.message() + until)
+                .withDue(stage == OperationTask.Stage.WAITING ? task.due() : null);
     }
 
     private @Nullable String problem(OperationControl current) {
