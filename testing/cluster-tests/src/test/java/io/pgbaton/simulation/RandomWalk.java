@@ -5,6 +5,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
+import io.pgbaton.simulation.faults.AwaitedWindow;
 import io.pgbaton.simulation.faults.BusyDatabase;
 import io.pgbaton.simulation.faults.ClusterFeatures;
 import io.pgbaton.simulation.faults.Drill;
@@ -108,6 +109,10 @@ public final class RandomWalk {
                 changeModes(cluster, faults);
                 standStill(cluster);
                 lowerMinimum(cluster, faults, shape);
+            }
+            // a restored view can predate the window
+            if (drill.isEmpty() && seed % 6 == 0 && !enabled.contains(Fault.KAFKA_DATA_LOST) && cluster.isHealthy()) {
+                awaitWindow(cluster, faults, shape);
             }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());
@@ -256,6 +261,19 @@ public final class RandomWalk {
             new Standstill(cluster).run();
             recover(cluster);
         }
+    }
+
+    private void awaitWindow(SimulatedCluster cluster, Faults faults, SeededRandom shape) {
+        AwaitedWindow window = new AwaitedWindow(cluster, faults);
+        Runnable turn = () -> {
+            faults.injectOne();
+            window.requireWaiting();
+        };
+        injectFaults(cluster, turn, shape);
+        faults.end();
+        recover(cluster);
+        window.pass();
+        recover(cluster);
     }
 
     private static void injectFaults(SimulatedCluster cluster, Runnable inject, SeededRandom shape) {

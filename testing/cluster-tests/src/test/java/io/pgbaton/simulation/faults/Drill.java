@@ -360,6 +360,7 @@ public enum Drill {
     NO_STANDBY_IS_FIT((cluster, _) -> new FitnessDrills(cluster).noStandbyIsFit()),
     DAMAGED_BEFORE_SWITCHOVER((cluster, _) -> new FitnessDrills(cluster).damagedBeforeSwitchover()),
     DRILL_ACROSS_TAKEOVERS((cluster, _) -> new OperationDrills(cluster).drillAcrossTakeovers()),
+    RESTART_IN_WINDOW((cluster, _) -> new OperationDrills(cluster).restartInWindow()),
     DRILL_WITH_PRIORITIES((cluster, _) -> new OperationDrills(cluster).drillWithPriorities()),
     CLUSTER_DETACHED((cluster, _) -> new AvailabilityDrills(cluster).detached());
 

@@ -192,6 +192,8 @@ public enum Mutation {
     STALE_FACTS,
     /// F7a: a node is promoted although its `pre_promote_command` failed.
     HOOK_IGNORED,
+    /// P8: the service does not know the maintenance window.
+    WINDOW_IGNORED,
     /// P3: the synchronous set does not change for the target of an operation's switchover.
     TARGET_STAYS_ASYNCHRONOUS,
     /// E1: a candidate copies WAL only from the last writer.

@@ -70,6 +70,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.MEMBERS_KEPT), Optional.of(Drill.OLD_HISTORY_RETURNS), 10),
             new MutationCase(Set.of(Mutation.OLD_CONNECTION_TRUSTED), Optional.of(Drill.RESTORED_UNNOTICED), 10),
             new MutationCase(Set.of(Mutation.NO_LAG_LIMIT), Optional.of(Drill.LOST_DURING_RESTART), 10),
+            new MutationCase(Set.of(Mutation.WINDOW_IGNORED), Optional.of(Drill.RESTART_IN_WINDOW), 10),
+            new MutationCase(Set.of(Mutation.WINDOW_IGNORED), Optional.empty(), 60),
             new MutationCase(Set.of(Mutation.STEP_NOT_STORED), Optional.of(Drill.RESTART_ACROSS_TAKEOVERS), 10),
             new MutationCase(Set.of(Mutation.EVACUATION_IGNORED), Optional.of(Drill.LOST_AFTER_EVACUATION), 10),
             new MutationCase(Set.of(Mutation.FITNESS_IGNORED), Optional.of(Drill.FIT_STANDBY_IS_BEHIND), 20),

@@ -30,6 +30,7 @@ import io.pgbaton.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -304,16 +305,13 @@ public final class Mutations {
     private Decision withoutOperationRules(Decision.ViewChanged changed) {
         ClusterView view = changed.view();
         ManagedState state = view.policy().managedState();
+        if (has(Mutation.WINDOW_IGNORED)) {
+            state = state.with(state.overrides().changed(Map.of(), List.of("maintenance_window")));
+        }
         OperationTask task = state.task();
         if (has(Mutation.STEP_NOT_STORED) && task != null && task.work() != null) {
             OperationTask.Work work = task.work();
-            task = new OperationTask(
-                    task.operation(),
-                    task.position(),
-                    task.stage(),
-                    task.attempt(),
-                    task.message(),
-                    new OperationTask.Work(work.steps(), work.primary(), work.term(), null));
+            task = task.with(new OperationTask.Work(work.steps(), work.primary(), work.term(), null));
         }
         ManagedState read = new ManagedState(
                 task,

@@ -17,8 +17,13 @@ import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
 import io.pgbaton.simulation.Violation;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +60,39 @@ final class OperationDrills {
         Status status = withFaults(new OperationAction.Restart(null), Set.of(Fault.SERVICE_KILLED), 50);
         require(status == Status.DONE && restarts.size() == cluster.hosts().size(), "P3: the restart is incomplete");
         requireNoLoss();
+    }
+
+    /// The window is open for one minute, and may close before the last step.
+    void restartInWindow() {
+        Instant opening = cluster.wallClock().plus(Duration.ofMinutes(2)).truncatedTo(ChronoUnit.MINUTES);
+        LocalTime from = LocalTime.ofInstant(opening, ZoneOffset.UTC);
+        complete(new OperationAction.SetPolicy(
+                Map.of("maintenance_window", from + "-" + from.plusMinutes(1) + " UTC"), List.of()));
+        Operation operation = new Operation(
+                new RequestId("patch"), "alice", cluster.wallClock(), new OperationAction.Restart(null), 1, 1, null);
+        cluster.submit(
+                new Request.StartOperation(operation, List.of(cluster.view().cluster())));
+        run(10_000, 30_000);
+        Faults faults = new Faults(cluster, Set.of(Fault.SERVICE_KILLED));
+        faults.injectOne();
+        run(1_000, 5_000);
+        faults.end();
+        require(task().stage() == OperationTask.Stage.WAITING, "P8: the restart did not wait for its window");
+        Set<NodeId> restarted = new HashSet<>();
+        cluster.invariants().stepHook((node, step) -> {
+            if (step instanceof Move.Serve || step instanceof Move.Fence) {
+                require(restarted.add(node), "P3: " + node + " was restarted twice");
+                require(
+                        cluster.wallClock().truncatedTo(ChronoUnit.MINUTES).equals(opening),
+                        "P8: " + node + " was restarted outside its window");
+            }
+        });
+        cluster.runUntil(_ -> cluster.wallClock().isAfter(opening.plus(Duration.ofMinutes(2))), LONG);
+        require(!restarted.isEmpty() && status() != Status.FAILED, "P8: the window was not used");
+        requireNoLoss();
+        cluster.invariants().stepHook((_, _) -> {});
+        cluster.submit(new Request.ControlOperation(operation, OperationControl.Signal.CANCEL));
+        cluster.runUntil(_ -> status().hasEnded(), LONG);
     }
 
     /// Any fault can follow any step. An operation may fail, but it must not get stuck or break an invariant.
