@@ -48,7 +48,7 @@ final class FleetBench implements Runnable {
             split = ",",
             paramLabel = "CASE",
             description =
-                    "any of steady (the default), real, crash, storm, stall, overload, takeover, restart and zone; or evacuate alone")
+                    "any of steady (the default), real, crash, waiting, storm, stall, overload, takeover, restart and zone; or evacuate alone")
     private Set<LoadScenarios.Case> cases = EnumSet.of(LoadScenarios.Case.STEADY);
 
     @Option(

@@ -36,6 +36,7 @@ public final class LoadScenarios implements AutoCloseable {
         STEADY,
         REAL,
         CRASH,
+        WAITING,
         STORM,
         STALL,
         OVERLOAD,
@@ -102,6 +103,7 @@ public final class LoadScenarios implements AutoCloseable {
             case STEADY -> steady(settings.steady(), report);
             case REAL -> realCluster().measure(report);
             case CRASH -> crashOneAtATime(report);
+            case WAITING -> new WaitingRestart(fleet, load.clusters()).during(() -> crashOneAtATime(report), report);
             case STORM -> reportDecisions(crash(settings.crashes()), report);
             case STALL -> stallKafka(report);
             case OVERLOAD -> overload(report);
