@@ -39,7 +39,7 @@ contains_major() {
     for program in postgres initdb pg_ctl pg_basebackup pg_rewind; do
         [ -x "$2/bin/$program" ] || return 1
     done
-    [[ $("$2/bin/postgres" --version 2>/dev/null) =~ \(PostgreSQL\)\ $1[^0-9] ]]
+    [[ $("$2/bin/postgres" --version 2>/dev/null) =~ \(PostgreSQL\)\ $1([^0-9]|$) ]]
 }
 
 # Prints the directory of a version's server programs, or fails if the version is not installed.
@@ -110,6 +110,15 @@ want_majors() {
         tests="the core failover scenarios"
         [ "$major" -lt 16 ] || tests+=" and the tests of version-specific features, such as logical slot failover,"
         say "skipping $tests on PostgreSQL $major: $(installation_advice "$major")"
+    done
+}
+
+# Installs exact versions for the test of a minor update. Only conda-forge keeps earlier ones.
+want_minors() {
+    local minor
+    for minor in "$@"; do
+        command -v micromamba >/dev/null 2>&1 && install_from_conda_forge "$minor" && continue
+        say "skipping the test of a minor update: it needs micromamba to install PostgreSQL $minor"
     done
 }
 

@@ -49,6 +49,7 @@ find_test_programs() {
         find_repmgr
         find_backup_tools
     fi
+    ! is_selected operations || want_minors 17.8 17.9
     find_chromium
     find_pgbouncer
     want_network_tools

@@ -51,16 +51,27 @@ public record PostgresBinaries(Path directory, int majorVersion) {
     /// Finds one major version where Debian, the PGDG RPMs or `./sandbox up --postgres` install it. The file
     /// `N.installing` marks an incomplete installation (scripts/postgres-versions.sh).
     public static Optional<PostgresBinaries> ofVersion(int major) {
-        String version = Integer.toString(major);
+        return installedAs(Integer.toString(major))
+                .filter(found -> found.majorVersion() == major)
+                .findFirst();
+    }
+
+    /// Finds an exact version from conda-forge, such as `17.8`, or skips the calling test.
+    public static PostgresBinaries assumeMinor(String version) {
+        return installedAs(version)
+                .findFirst()
+                .orElseGet(() -> Assumptions.abort(
+                        "PostgreSQL " + version + " is not installed. ./verify --shard operations installs it."));
+    }
+
+    private static Stream<PostgresBinaries> installedAs(String version) {
         return Stream.of(
                         DEBIAN.resolve(version),
                         Path.of("/usr/pgsql-" + version),
                         Path.of("/opt", CONDA_HOME, version),
                         Path.of(System.getenv().getOrDefault("HOME", "/"), ".cache", CONDA_HOME, version))
                 .filter(home -> !Files.exists(home.resolveSibling(version + ".installing")))
-                .flatMap(home -> in(home.resolve("bin")).stream())
-                .filter(found -> found.majorVersion() == major)
-                .findFirst();
+                .flatMap(home -> in(home.resolve("bin")).stream());
     }
 
     /// Like [#ofVersion], but fails if the version is not supported or not installed.
