@@ -55,7 +55,8 @@ public final class ClusterPolicyCommand extends OperationVerb {
     @Option(
             names = "--preset",
             paramLabel = "NAME",
-            description = "For set: the lease and timeouts of fast (3s, 2s, 10s) or tolerant (30s, 30s, 1min)")
+            description =
+                    "For set: the lease and timeouts of fast (3s, 2s, 10s), balanced (10s, 10s, 30s) or tolerant (30s, 30s, 1min)")
     private @Nullable String preset;
 
     @Override

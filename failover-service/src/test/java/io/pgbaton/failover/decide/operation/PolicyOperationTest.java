@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicyOperationTest {
@@ -47,12 +48,13 @@ class PolicyOperationTest {
                 .toList();
     }
 
-    @Test
-    void waitsForTheLeaseOfThePolicy() {
-        set(PolicySetting.preset("tolerant"));
+    @ParameterizedTest
+    @CsvSource({"balanced, 10", "tolerant, 30"})
+    void waitsForTheLeaseOfThePolicy(String preset, int leaseSeconds) {
+        set(PolicySetting.preset(preset));
         world.get(1).silent = true;
 
-        assertThat(world.runUntil(() -> !world.isSteady(1), Duration.ofSeconds(28)))
+        assertThat(world.runUntil(() -> !world.isSteady(1), Duration.ofSeconds(leaseSeconds - 2)))
                 .isFalse();
         assertThat(world.runUntil(() -> world.isSteady(2), SOON)).isTrue();
     }

@@ -46,12 +46,15 @@ public enum PolicySetting {
                         + Stream.of(values()).map(PolicySetting::word).collect(Collectors.joining(", "))));
     }
 
-    /// Returns the settings of the preset `fast` or `tolerant`.
+    /// Returns the settings of the preset `fast`, `balanced` or `tolerant`.
     public static Map<String, String> preset(String name) {
         return switch (name.strip().toLowerCase(Locale.ROOT)) {
             case "fast" -> Map.of(LEASE.word, "3s", HANG_TIMEOUT.word, "2s", WRITE_TIMEOUT.word, "10s");
+            case "balanced" -> Map.of(LEASE.word, "10s", HANG_TIMEOUT.word, "10s", WRITE_TIMEOUT.word, "30s");
             case "tolerant" -> Map.of(LEASE.word, "30s", HANG_TIMEOUT.word, "30s", WRITE_TIMEOUT.word, "1min");
-            default -> throw new IllegalArgumentException("unknown preset " + quoted(name) + ": use fast or tolerant");
+            default ->
+                throw new IllegalArgumentException(
+                        "unknown preset " + quoted(name) + ": use fast, balanced or tolerant");
         };
     }
 

@@ -67,7 +67,8 @@ class PolicySettingTest {
     @CsvSource({
         "synchronous_standbys, lease, set-policy",
         "synchronous_minimum, lease, set-policy-2",
-        "synchronous_standbys, synchronous_minimum, set-policy-2"
+        "synchronous_standbys, synchronous_minimum, set-policy-2",
+        "synchronous_minimum, maintenance_window, set-policy-3"
     })
     void changeOfMinimumHasItsOwnType(String set, String unset, String type) {
         OperationAction change = new OperationAction.SetPolicy(Map.of(set, "1"), List.of(unset));
