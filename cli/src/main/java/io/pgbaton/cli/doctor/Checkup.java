@@ -12,6 +12,8 @@ record Checkup(Grade grade, String subject, String text, String fix) {
     enum Grade {
         OK,
         SKIPPED,
+        /// Printed as a warning, but never changes the exit status.
+        ADVICE,
         WARNING,
         PROBLEM
     }
@@ -34,7 +36,11 @@ record Checkup(Grade grade, String subject, String text, String fix) {
     }
 
     String line() {
-        return String.format(Locale.ROOT, "%-7s %s", grade, PrintableText.of(subject + ": " + text))
+        return String.format(
+                        Locale.ROOT,
+                        "%-7s %s",
+                        grade == Grade.ADVICE ? Grade.WARNING : grade,
+                        PrintableText.of(subject + ": " + text))
                 + (fix.isEmpty() ? "" : "\n        Fix: " + PrintableText.of(fix));
     }
 }

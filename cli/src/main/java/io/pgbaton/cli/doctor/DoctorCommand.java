@@ -22,7 +22,8 @@ public final class DoctorCommand implements Verb {
 
     @Option(
             names = "--production",
-            description = "Also verify the production checklist, and exit with status 25 after a warning")
+            description =
+                    "Also verify the production checklist, and exit with status 25 after a warning, except for one about a missing policy")
     private boolean production;
 
     @Override
@@ -42,6 +43,7 @@ public final class DoctorCommand implements Verb {
         List<Checkup> results = new ArrayList<>(examine(session));
         if (production) {
             results.addAll(new ProductionChecks(session).run());
+            results.add(ExplicitPolicies.check(session));
         }
         results.forEach(result -> session.print(result.line()));
         return results.stream()
