@@ -22,6 +22,7 @@
     <module>libs/authority</module>
     <module>libs/kafka-broker</module>
     <module>libs/kafka-client</module>
+    <module>libs/topics</module>
     <module>libs/service-http</module>
     <module>libs/service-messaging</module>
     <module>testing/local-fleet</module>
@@ -136,6 +137,11 @@
       <dependency>
         <groupId>io.pgbaton</groupId>
         <artifactId>service-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>topics</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

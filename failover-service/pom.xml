@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>topics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>service-http</artifactId>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
+import io.pgbaton.topics.TopicSurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import io.pgbaton.kafka.BrokerList;
 import io.pgbaton.kafka.ClockWatch;
 import io.pgbaton.kafka.StartOffsets;
 import io.pgbaton.kafka.VerifyingInterceptor;
+import io.pgbaton.topics.TopicSurvey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,14 +2,16 @@ package io.pgbaton.failover.kafka;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.KafkaErrors;
-import java.util.Arrays;
+import io.pgbaton.topics.ReplicationFactor;
+import io.pgbaton.topics.TopicCreation;
+import io.pgbaton.topics.TopicRepair;
+import io.pgbaton.topics.TopicSurvey;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -17,13 +19,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,7 @@ public final class TopicSetup {
     /// count is only a broker default. Otherwise it is `preferred`.
     public int count(int preferred) throws ExecutionException, InterruptedException {
         TopicSurvey found = survey(preferred);
-        Topic source = found.has(Topic.DECISIONS) ? Topic.DECISIONS : Topic.HEARTBEATS;
+        Topic source = found.source();
         int shared = found.has(source) ? found.countOf(source) : preferred;
         // adding partitions moves clusters, which is safe only while the decision log is empty
         if (shared < preferred
@@ -110,33 +108,11 @@ public final class TopicSetup {
     }
 
     TopicSurvey survey(int shared) throws ExecutionException, InterruptedException {
-        Map<Topic, TopicDescription> existing = new EnumMap<>(Topic.class);
-        Map<String, KafkaFuture<TopicDescription>> descriptions =
-                admin.describeTopics(names()).topicNameValues();
-        for (Topic topic : Topic.values()) {
-            try {
-                existing.put(
-                        topic,
-                        Objects.requireNonNull(descriptions.get(topic.topicName()))
-                                .get());
-            } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                    throw e;
-                }
-            }
-        }
-        return new TopicSurvey(shared, existing);
+        return TopicSurvey.of(admin, shared);
     }
 
     Map<Topic, Config> configs(Collection<Topic> topics) throws ExecutionException, InterruptedException {
-        Map<ConfigResource, Topic> resources = new HashMap<>();
-        topics.forEach(topic -> resources.put(new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName()), topic));
-        Map<Topic, Config> configs = new EnumMap<>(Topic.class);
-        admin.describeConfigs(resources.keySet())
-                .all()
-                .get()
-                .forEach((resource, config) -> configs.put(Objects.requireNonNull(resources.get(resource)), config));
-        return configs;
+        return TopicSurvey.configs(admin, topics);
     }
 
     /// Creates missing topics and adds missing partitions. Returns an error message for each topic where that
@@ -152,10 +128,6 @@ public final class TopicSetup {
             }
         }
         return failures;
-    }
-
-    private static List<String> names() {
-        return Arrays.stream(Topic.values()).map(Topic::topicName).toList();
     }
 
     /// Creates the decision log first, because the other topics copy its placement.

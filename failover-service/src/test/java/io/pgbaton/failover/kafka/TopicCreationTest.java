@@ -7,6 +7,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.fleet.kafka.BrokerSettings;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.process.FreePort;
+import io.pgbaton.topics.TopicSurvey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -95,6 +95,7 @@ class ArchitectureTest {
                                 "io.pgbaton.credentials..",
                                 "io.pgbaton.assessment..",
                                 "io.pgbaton.authority..",
+                                "io.pgbaton.topics..",
                                 "io.pgbaton.service..",
                                 "io.pgbaton.messaging..",
                                 "io.pgbaton.kafka.."))

@@ -1,4 +1,4 @@
-package io.pgbaton.failover.kafka;
+package io.pgbaton.topics;
 
 import io.pgbaton.contracts.Topic;
 import io.pgbaton.kafka.KafkaErrors;
@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// Gives auto-created topics their replicas and settings, one step per call. It never removes a replica, overrides a
 /// topic-level setting, or shortens the retention of anything but heartbeats.
-final class TopicRepair {
+public final class TopicRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(TopicRepair.class);
 
@@ -39,12 +40,12 @@ final class TopicRepair {
     /// Topics for which Kafka rejected a change. Brokers log each rejection, so it is not retried.
     private final Set<Uuid> rejected = new HashSet<>();
 
-    TopicRepair(OptionalInt configuredReplicas) {
+    public TopicRepair(OptionalInt configuredReplicas) {
         this.configuredReplicas = configuredReplicas;
     }
 
     /// The failover service always sets `cleanup.policy` on a topic; auto-creation never does.
-    static boolean isAutoCreated(Config config) {
+    public static boolean isAutoCreated(Config config) {
         return !isOverridden(config, TopicConfig.CLEANUP_POLICY_CONFIG);
     }
 
@@ -53,7 +54,7 @@ final class TopicRepair {
         return entry != null && entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG;
     }
 
-    void advance(Admin admin, TopicSurvey survey, Map<Topic, Config> configs)
+    public void advance(Admin admin, TopicSurvey survey, Map<Topic, Config> configs)
             throws ExecutionException, InterruptedException {
         for (Map.Entry<Topic, Config> each : configs.entrySet()) {
             Topic topic = each.getKey();
@@ -131,18 +132,30 @@ final class TopicRepair {
 
     private static void configure(Admin admin, Topic topic, Config config, ReplicationFactor factor)
             throws ExecutionException, InterruptedException {
+        Map<String, String> settings = missingSettings(topic, config, factor);
+        alter(admin, topic, settings, new AlterConfigsOptions());
+        LOG.info("Configured auto-created topic {}: {}", topic.topicName(), settings);
+    }
+
+    /// Returns the settings that the repair gives an auto-created topic.
+    static Map<String, String> missingSettings(Topic topic, Config config, ReplicationFactor factor) {
         Map<String, String> settings = factor.settingsOf(topic);
         settings.keySet().removeIf(name -> isOverridden(config, name));
         if (topic != Topic.HEARTBEATS && !TopicAudit.hasShortRetention(topic, config)) {
             settings.remove(TopicConfig.RETENTION_MS_CONFIG);
         }
+        return settings;
+    }
+
+    static void alter(Admin admin, Topic topic, Map<String, String> settings, AlterConfigsOptions options)
+            throws ExecutionException, InterruptedException {
         List<AlterConfigOp> changes = settings.entrySet().stream()
                 .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
                 .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
                 .toList();
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName()), changes))
+        admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName()), changes), options)
                 .all()
                 .get();
-        LOG.info("Configured auto-created topic {}: {}", topic.topicName(), settings);
     }
 }

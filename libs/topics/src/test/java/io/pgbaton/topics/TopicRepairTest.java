@@ -1,4 +1,4 @@
-package io.pgbaton.failover.kafka;
+package io.pgbaton.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.pgbaton.failover.kafka;
+package io.pgbaton.topics;
 
 import io.pgbaton.contracts.Topic;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /// The number of replicas of a new topic. It never depends on how many brokers are running.
-record ReplicationFactor(int replicas) {
+public record ReplicationFactor(int replicas) {
 
     /// The smallest factor that survives the loss of a broker with two replicas of every acknowledged record.
     static final int SAFE = 3;
@@ -25,7 +25,8 @@ record ReplicationFactor(int replicas) {
     static final int SAFE_IN_SYNC = 2;
 
     /// The configured factor, or else the size of the Kafka cluster, up to [#SAFE].
-    static ReplicationFactor of(Admin admin, OptionalInt configured) throws ExecutionException, InterruptedException {
+    public static ReplicationFactor of(Admin admin, OptionalInt configured)
+            throws ExecutionException, InterruptedException {
         if (configured.isPresent()) {
             return new ReplicationFactor(configured.getAsInt());
         }
