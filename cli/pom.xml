@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>topics</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>kafka-client</artifactId>
     </dependency>
     <!-- Only the admin client is used, so the compression libraries are not needed. -->

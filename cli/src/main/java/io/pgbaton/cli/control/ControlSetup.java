@@ -22,8 +22,11 @@ import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.Grant;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.JsonFile;
+import io.pgbaton.credentials.LiveCredentials;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.NodeAdmission;
+import io.pgbaton.kafka.KafkaEndpoint;
+import io.pgbaton.kafka.KafkaSecurity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// This control host, and the steps that set it up as the first one.
@@ -83,6 +87,9 @@ record ControlSetup(Session session, LocalInstallation installation, ControlSett
     }
 
     void addSteps(SetupPlan plan, Map<String, String> kafkaLogin, Optional<HistoryServer> history) {
+        if (!kafkaLogin.isEmpty()) {
+            addTopicCheck(plan, () -> KafkaSecurity.of(kafkaLogin, ""));
+        }
         addUsers(plan);
         plan.add(
                 "ca",
@@ -93,7 +100,21 @@ record ControlSetup(Session session, LocalInstallation installation, ControlSett
             plan.repeat("files", "write the configuration files in " + HostFiles.ETC, () -> writeFiles(kafkaLogin));
         }
         addServers(plan, kafkaLogin.isEmpty(), history);
+        if (kafkaLogin.isEmpty()) {
+            addTopicCheck(
+                    plan, () -> KafkaSecurity.of(new LiveCredentials(settings.credentials(Identity.Kind.FAILOVER))));
+        }
         addServices(plan);
+    }
+
+    /// `login` must be the failover service's, because its permissions decide which topics it can create or repair.
+    private void addTopicCheck(SetupPlan plan, Supplier<KafkaSecurity> login) {
+        if (settings.kafka() != null && !plan.isDone(LAST_STEP)) {
+            plan.repeat(
+                    "topic-check",
+                    "check the topics in Kafka at " + settings.bus(),
+                    () -> new ExistingKafka(session, new KafkaEndpoint(settings.bus(), login.get())).checkTopics());
+        }
     }
 
     void addUsers(SetupPlan plan) {

@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.fleet.hosts.HostRequirements;
+import io.pgbaton.fleet.kafka.RestrictiveTopicPolicy;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs `init` and `join` from the tarball, with an existing history database and a Kafka that has its own CA and
-/// requires a password.
+/// Runs `init` and `join` from the tarball, with an existing history database and a Kafka that has its own CA and a
+/// topic
+/// policy, and requires a password.
 @Tag("installation")
 class ExistingInfrastructureTest {
 
@@ -36,6 +43,8 @@ class ExistingInfrastructureTest {
             offsets.topic.replication.factor=1
             transaction.state.log.replication.factor=1
             transaction.state.log.min.isr=1
+            create.topic.policy.class.name=io.pgbaton.fleet.kafka.RestrictiveTopicPolicy
+            unclean.leader.election.enable=true
             ssl.keystore.type=PEM
             ssl.keystore.location=/root/broker.pem
             ssl.truststore.type=PEM
@@ -45,7 +54,8 @@ class ExistingInfrastructureTest {
             listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
                 username="broker" password="internal" user_broker="internal" user_dba="s3cret'$x#";
             END
-            systemd-run /opt/pgbaton/bin/pgbaton-kafka -f /root/broker.properties
+            cp policy.jar /opt/pgbaton/lib/kafka/
+            systemd-run --unit company-kafka /opt/pgbaton/bin/pgbaton-kafka -f /root/broker.properties
             cat >client.properties <<'END'
             security.protocol=SASL_SSL
             sasl.mechanism=PLAIN
@@ -77,9 +87,15 @@ class ExistingInfrastructureTest {
                 hosts.create(host);
                 hosts.run(host, ManualInstallationTest.PREREQUISITES + TARBALL);
             }
+            writePolicy(hosts.home("control").resolve("policy.jar"));
             hosts.run("control", KAFKA + DATABASE);
             hosts.run("db1", "echo '" + hosts.run("control", "cat /etc/kafka.crt") + "' >/etc/kafka.crt");
             hosts.run("db1", "pg_dropcluster --stop $(ls /etc/postgresql) main");
+
+            assertThat(hosts.fails("control", INIT))
+                    .contains("Send this request to the team", "unclean.leader.election.enable is true");
+            hosts.run("control", "test ! -e /etc/pgbaton/security");
+            hosts.run("control", "sed -i /^unclean/d broker.properties && systemctl restart company-kafka");
 
             String output = hosts.run("control", INIT);
             String join = output.lines()
@@ -92,6 +108,15 @@ class ExistingInfrastructureTest {
             hosts.run("control", "test ! -e /var/lib/pgbaton-kafka -a ! -e /var/lib/pgbaton-history");
             hosts.eventually("db1", "sudo -iu postgres psql -c 'CREATE TABLE t ()'");
             hosts.eventually("control", "pgbaton cluster event --cluster orders | grep primary_register");
+        }
+    }
+
+    private static void writePolicy(Path jar) throws IOException {
+        String name = RestrictiveTopicPolicy.class.getName().replace('.', '/') + ".class";
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+                InputStream policy = RestrictiveTopicPolicy.class.getResourceAsStream("/" + name)) {
+            out.putNextEntry(new ZipEntry(name));
+            policy.transferTo(out);
         }
     }
 }
