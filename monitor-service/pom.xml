@@ -249,7 +249,7 @@
   </build>
 
   <profiles>
-    <!-- A real OIDC provider (170 MB) for the monitor shard. -->
+    <!-- A real OIDC provider (170 MB) for the shards monitor and versions. -->
     <profile>
       <id>keycloak</id>
       <build>

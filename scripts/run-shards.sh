@@ -78,7 +78,8 @@ run_maven() {
 # Builds every module, with the additional artifacts that the selected shards need.
 build() {
     ! [[ " ${shards[*]}" =~ \ (installation|automation|control) ]] || set -- -Ppackages,tarball "$@"
-    ! is_selected monitor || set -- -Pkeycloak "$@"
+    ! [[ " ${shards[*]} " =~ \ (monitor|versions)\  ]] || set -- -Pkeycloak "$@"
+    ! is_selected versions || run_maven -q -f testing/oldest-kafka/pom.xml dependency:copy-dependencies || return
     run_maven -T2 "$@" "${options[@]}"
 }
 

@@ -12,6 +12,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 
 /// How a client connects to Kafka: `security.protocol`, `sasl.*`, `ssl.*`, the reconnect back-off and the connection
 /// setup timeout, with the names and meaning that Kafka's clients give them. Nothing else is configurable, because the
@@ -22,6 +23,9 @@ public record KafkaSecurity(Map<String, Object> settings) {
     public static final KafkaSecurity NONE = new KafkaSecurity(Map.of());
 
     private static final String PROTOCOL = CommonClientConfigs.SECURITY_PROTOCOL_CONFIG;
+
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final int TOKEN_TIMEOUT_MILLIS = 5_000;
 
     public KafkaSecurity {
         settings = Map.copyOf(settings);
@@ -62,11 +66,26 @@ public record KafkaSecurity(Map<String, Object> settings) {
             throw new IllegalArgumentException(prefix + PROTOCOL + " is missing: without it " + prefix
                     + settings.keySet().iterator().next() + " has no effect, and everything is sent in plain text");
         }
+        Object tokenEndpoint = settings.get(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL);
+        if (tokenEndpoint != null) {
+            allow(tokenEndpoint);
+            // The default validator delegates to this one, but needs a library that the agent does not have.
+            settings.putIfAbsent(SaslConfigs.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, ClientJwtValidator.class);
+            // By default, one request that gets no response would end all renewals of the token.
+            settings.putIfAbsent(SaslConfigs.SASL_LOGIN_CONNECT_TIMEOUT_MS, TOKEN_TIMEOUT_MILLIS);
+            settings.putIfAbsent(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, TOKEN_TIMEOUT_MILLIS);
+        }
         KafkaSecurity security = new KafkaSecurity(settings);
         if (security.protocol().startsWith("SASL_")) {
             security.checkLogin(prefix);
         }
         return security;
+    }
+
+    /// Kafka's client requests tokens only from the URLs in a system property, for applications whose users supply
+    /// client settings. Here they come from the administrator's own file.
+    private static void allow(Object url) {
+        System.getProperties().merge(ALLOWED_URLS, url, (allowed, _) -> allowed + "," + url);
     }
 
     /// Uses TLS and authenticates with the component's certificate.

@@ -34,6 +34,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -51,6 +52,7 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
 
     private final List<String> options;
     private final HttpClient http = HttpClient.newHttpClient();
+    private Map<String, String> environment = Map.of();
     private Path directory = Path.of("");
     private int basePort;
 
@@ -70,6 +72,12 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     static Sandbox with(String... options) {
 
         return new Sandbox(List.of(options));
+    }
+
+    /// Adds variables to the environment of `./sandbox up`, and so to that of every component.
+    Sandbox withEnvironment(Map<String, String> variables) {
+        environment = variables;
+        return this;
     }
 
     /// Gives the clusters these major versions in turn. Keeps the default version if `./verify --postgres` selects
@@ -100,8 +108,10 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
         Files.setPosixFilePermissions(parent, PosixFilePermissions.fromString("rwxr-xr-x"));
         directory = parent.resolve("fleet");
         basePort = FreePort.nextFleetRange();
-        Result up = run(Stream.concat(Stream.of("up", "--base-port=" + basePort), options.stream())
-                .toArray(String[]::new));
+        Result up = run(
+                command(Stream.concat(Stream.of("up", "--base-port=" + basePort), options.stream())
+                        .toArray(String[]::new)),
+                environment);
         assertThat(up.status())
                 .as("./sandbox up: %s%s", up.errors(), up.output())
                 .isZero();
@@ -227,12 +237,17 @@ final class Sandbox implements BeforeAllCallback, AfterAllCallback {
     }
 
     private static Result run(List<String> command) throws IOException, InterruptedException {
+        return run(command, Map.of());
+    }
+
+    private static Result run(List<String> command, Map<String, String> variables)
+            throws IOException, InterruptedException {
         Path output = Files.createTempFile("sandbox", ".out");
         Path errors = Files.createTempFile("sandbox", ".err");
-        Process process = new ProcessBuilder(command)
-                .redirectOutput(output.toFile())
-                .redirectError(errors.toFile())
-                .start();
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
+        builder.environment().putAll(variables);
+        Process process = builder.start();
         if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             process.destroyForcibly();
             throw new IllegalStateException(String.join(" ", command) + " timed out: " + Files.readString(errors));

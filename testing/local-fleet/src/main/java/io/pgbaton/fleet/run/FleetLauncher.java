@@ -143,7 +143,12 @@ public final class FleetLauncher {
         AgentConfTemplate agents = new AgentConfTemplate(fleet.plan(), folder);
         ServiceConf services = new ServiceConf(fleet.plan(), folder);
         for (NodePlan node : fleet.plan().members()) {
-            write(folder.agentConf(node), agents.of(node) + fleet.options().agentSettings());
+            String extra = fleet.options().agentSettings();
+            // The agent refuses a setting that appears twice.
+            String generated = extra.lines().anyMatch(line -> line.startsWith("bus="))
+                    ? agents.of(node).replaceFirst("\nbus = .*", "")
+                    : agents.of(node);
+            write(folder.agentConf(node), generated + extra);
         }
         fleet.plan().instances().forEach(fleet::configure);
         write(folder.subscriptions(), services.subscriptions());
