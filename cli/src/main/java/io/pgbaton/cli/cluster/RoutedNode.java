@@ -1,6 +1,5 @@
 package io.pgbaton.cli.cluster;
 
-import io.pgbaton.cli.member.ConninfoParser;
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.NodeId;
@@ -36,7 +35,7 @@ record RoutedNode(NodeId id, String name, String host, int port, Agent agent) {
 
     static RoutedNode of(ClusterView.Member member) {
         NodeProfile profile = member.profile();
-        Map<String, String> conninfo = ConninfoParser.ofPairs(profile.address().conninfo());
+        Map<String, String> conninfo = profile.address().keywords();
         String host = conninfo.getOrDefault("host", conninfo.getOrDefault("hostaddr", ""));
         String port = conninfo.getOrDefault("port", "5432");
         Optional<Agent> agent = Agent.of(member);

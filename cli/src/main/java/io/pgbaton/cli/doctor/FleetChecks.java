@@ -16,16 +16,13 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Checks the services, Kafka and the clusters through the services' APIs.
 final class FleetChecks {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
-    private static final Pattern HOST = Pattern.compile("host(?:addr)?='?([^\\s']+)");
-    private static final Pattern PORT = Pattern.compile("port='?(\\d+)");
 
     private final Session session;
     private final List<Checkup> results = new ArrayList<>();
@@ -117,13 +114,14 @@ final class FleetChecks {
             NodeProfile.Address address = node.profile().address();
             URI peer = URI.create(address.forPeers());
             connect("agent of " + node.profile().name(), String.valueOf(peer.getHost()), peer.getPort());
-            Matcher host = HOST.matcher(address.conninfo());
-            Matcher port = PORT.matcher(address.conninfo());
-            if (node.profile().kind() == NodeProfile.Kind.SERVER && host.find()) {
+            Map<String, String> keywords = address.keywords();
+            String host = keywords.getOrDefault("hostaddr", keywords.get("host"));
+            String port = keywords.getOrDefault("port", "");
+            if (node.profile().kind() == NodeProfile.Kind.SERVER && host != null) {
                 connect(
                         "PostgreSQL of " + node.profile().name(),
-                        host.group(1),
-                        port.find() ? Integer.parseInt(port.group(1)) : 5432);
+                        host,
+                        port.matches("\\d{1,5}") ? Integer.parseInt(port) : 5432);
             }
         }
     }

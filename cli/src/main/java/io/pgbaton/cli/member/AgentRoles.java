@@ -13,7 +13,7 @@ public record AgentRoles(String login, String replication, String database, Stri
         String conninfo = conf.setting("conninfo")
                 .orElseThrow(() ->
                         CommandFailed.badConfig(conf.file() + " has no conninfo, which specifies the role to create"));
-        Map<String, String> parameters = ConninfoParser.of(conf, conninfo);
+        Map<String, String> parameters = conf.keywordsOf(conninfo);
         String login = Optional.ofNullable(parameters.get("user"))
                 .orElseThrow(() -> CommandFailed.badConfig(
                         conf.file() + ": conninfo has no user, which specifies the role to create"));

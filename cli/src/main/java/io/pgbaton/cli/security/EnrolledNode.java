@@ -1,6 +1,5 @@
 package io.pgbaton.cli.security;
 
-import io.pgbaton.cli.member.ConninfoParser;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.credentials.renewal.CertificateHosts;
 import io.pgbaton.credentials.renewal.NodeEnrollment;
@@ -17,9 +16,7 @@ public record EnrolledNode(AgentConf conf) {
     private static final List<String> WILDCARD_ADDRESSES = List.of("0.0.0.0", "*", "::", "0:0:0:0:0:0:0:0");
 
     private Map<String, String> conninfo() {
-        return conf.setting("conninfo")
-                .map(text -> ConninfoParser.of(conf, text))
-                .orElse(Map.of());
+        return conf.setting("conninfo").map(conf::keywordsOf).orElse(Map.of());
     }
 
     Optional<NodeEnrollment.ConfiguredNode> place() {

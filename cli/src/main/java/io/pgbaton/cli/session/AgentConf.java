@@ -2,6 +2,7 @@ package io.pgbaton.cli.session;
 
 import io.pgbaton.cli.outcome.CommandFailed;
 import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.conf.ConninfoSyntax;
 import io.pgbaton.contracts.conf.RepmgrConf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
@@ -141,6 +142,15 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     /// Returns the value, or empty if the setting is missing or blank.
     public Optional<String> setting(String name) {
         return Optional.ofNullable(settings.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /// Parses a connection string of this file. The error omits the text, which may contain a password.
+    public Map<String, String> keywordsOf(String conninfo) {
+        try {
+            return ConninfoSyntax.parse(conninfo);
+        } catch (IllegalArgumentException _) {
+            throw CommandFailed.badConfig(file + ": conninfo is not a valid connection string");
+        }
     }
 
     /// Returns `name|value` lines in repmgr's format, with passwords masked.

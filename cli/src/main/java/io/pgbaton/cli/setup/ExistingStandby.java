@@ -1,8 +1,6 @@
 package io.pgbaton.cli.setup;
 
-import io.pgbaton.cli.member.ConninfoParser;
 import io.pgbaton.cli.outcome.CommandFailed;
-import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.credentials.CredentialsDirectory;
 import io.pgbaton.credentials.JsonFile;
@@ -53,9 +51,7 @@ record ExistingStandby(JoiningNode node, NodeAdmissionClient client) {
         ClusterView view = client.failover().view(node.cluster());
         Map<String, String> address = view.primary()
                 .flatMap(view::member)
-                .map(member -> ConninfoParser.of(
-                        AgentConf.read(JoiningNode.AGENT_CONF),
-                        member.profile().address().conninfo()))
+                .map(member -> member.profile().address().keywords())
                 .orElseThrow(() -> CommandFailed.badConfig("cluster " + node.cluster() + " has no primary"));
         CredentialsDirectory credentials = JoiningNode.CREDENTIALS;
         Map<String, String> login = new HashMap<>(Map.of(

@@ -2,6 +2,7 @@ package io.pgbaton.contracts.operation;
 
 import io.pgbaton.contracts.report.NodeProfile;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,12 @@ public record Place(@Nullable String location, @Nullable String host) {
     }
 
     public boolean contains(NodeProfile node) {
-        return location != null
-                ? location.equalsIgnoreCase(node.election().location())
-                : Stream.of(node.address().conninfo().replace("'", "").split(" ", -1))
-                        .anyMatch(word ->
-                                word.equalsIgnoreCase("host=" + host) || word.equalsIgnoreCase("hostaddr=" + host));
+        if (location != null) {
+            return location.equalsIgnoreCase(node.election().location());
+        }
+        Map<String, String> keywords = node.address().keywords();
+        return Stream.of("host", "hostaddr")
+                .anyMatch(keyword -> keywords.getOrDefault(keyword, "").equalsIgnoreCase(host));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.pgbaton.contracts.report;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.pgbaton.contracts.conf.ConninfoSyntax;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.text.Labels;
 import io.pgbaton.contracts.text.NodeTags;
@@ -88,6 +89,15 @@ public record NodeProfile(
         /// Creates an address at which other agents also use `url`.
         public Address(String conninfo, String url) {
             this(conninfo, url, null);
+        }
+
+        /// Returns the keywords of `conninfo`, or none if it is malformed.
+        public Map<String, String> keywords() {
+            try {
+                return ConninfoSyntax.parse(conninfo);
+            } catch (IllegalArgumentException _) {
+                return Map.of();
+            }
         }
 
         /// Returns the URL that other agents use.
