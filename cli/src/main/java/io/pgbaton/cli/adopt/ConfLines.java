@@ -1,9 +1,7 @@
 package io.pgbaton.cli.adopt;
 
-import io.pgbaton.cli.outcome.CommandFailed;
+import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.conf.ConfLine;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -15,19 +13,14 @@ import java.util.Optional;
 record ConfLines(Path file, List<String> lines) {
 
     static ConfLines read(Path file) {
-        try {
-            // Names and comments may use any encoding. The settings read here are ASCII.
-            return new ConfLines(file, Files.readAllLines(file, StandardCharsets.ISO_8859_1));
-        } catch (IOException e) {
-            String why = Files.exists(file) ? "cannot be read" : "does not exist";
-            throw CommandFailed.badConfig("configuration file " + file + " " + why + ": specify another with -f");
-        }
+        return new ConfLines(file, AgentConf.linesOf(file));
     }
 
     static ConfLines readIfExists(Path file) {
         return Files.isReadable(file) ? read(file) : new ConfLines(file, List.of());
     }
 
+    /// Treats `include` as a setting, because `adopt` rewrites only this file.
     Optional<String> get(String name) {
         Map<String, String> settings = new HashMap<>();
         for (String line : lines) {

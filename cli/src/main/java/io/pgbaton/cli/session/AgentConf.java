@@ -1,13 +1,12 @@
 package io.pgbaton.cli.session;
 
 import io.pgbaton.cli.outcome.CommandFailed;
-import io.pgbaton.contracts.conf.ConfLine;
+import io.pgbaton.contracts.conf.ConfFile;
 import io.pgbaton.contracts.conf.ConninfoSyntax;
 import io.pgbaton.contracts.conf.RepmgrConf;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,8 +25,6 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
     }
 
     private static final String MASK = "********";
-    private static final int MAX_VALUE_LENGTH = 16_384;
-    private static final int MAX_INCLUDE_DEPTH = 10;
     /// Repeated values of this setting form a comma-separated list.
     private static final String REPEATABLE_SETTING = "tablespace_mapping";
 
@@ -80,7 +77,14 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
 
     public static AgentConf parse(Path file, List<String> lines) {
         Map<String, Setting> settings = new HashMap<>();
-        collect(file, lines, settings, MAX_INCLUDE_DEPTH);
+        ConfFile.readUsable(file, lines)
+                .forEach(entry -> add(
+                        entry.name(),
+                        new Setting(
+                                entry.value(),
+                                entry.location().file(),
+                                entry.location().line()),
+                        settings));
         return new AgentConf(
                 file,
                 Optional.ofNullable(settings.get("cluster")).map(AgentConf::cluster),
@@ -88,22 +92,6 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
                 settings.entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, entry -> entry.getValue().value())));
-    }
-
-    private static void collect(Path file, List<String> lines, Map<String, Setting> settings, int remainingDepth) {
-        for (int number = 1; number <= lines.size(); number++) {
-            if (!(ConfLine.parse(lines.get(number - 1)) instanceof ConfLine.Setting(String name, String value))) {
-                continue;
-            }
-            if (name.startsWith("include")) {
-                if (remainingDepth > 0) {
-                    included(file, name, value)
-                            .forEach(more -> collect(more, linesOf(more), settings, remainingDepth - 1));
-                }
-            } else {
-                add(name, new Setting(value, file, number), settings);
-            }
-        }
     }
 
     private static void add(String name, Setting setting, Map<String, Setting> settings) {
@@ -117,21 +105,6 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
                     setting.location() + ": " + name + " is already set in " + where + ": remove one of them");
         }
         settings.put(name, new Setting(earlier.value() + "," + setting.value(), earlier.file(), earlier.line()));
-    }
-
-    /// Returns the included files. Skips missing and unreadable files, which the agent reports.
-    private static List<Path> included(Path from, String directive, String value) {
-        Path target = from.toAbsolutePath().resolveSibling(value);
-        if (!directive.equals("include_dir")) {
-            return Files.isRegularFile(target) && Files.isReadable(target) ? List.of(target) : List.of();
-        }
-        try {
-            return RepmgrConf.includedFiles(target).stream()
-                    .filter(Files::isReadable)
-                    .toList();
-        } catch (IOException e) {
-            return List.of();
-        }
     }
 
     /// Formats a value for a line of agent.conf.
@@ -171,7 +144,9 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
 
     /// Truncates a value to the maximum length that the agent accepts.
     private static String truncated(String value) {
-        return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
+        return value.length() <= ConfFile.MAX_VALUE_LENGTH
+                ? value
+                : value.substring(0, ConfFile.MAX_VALUE_LENGTH) + "...";
     }
 
     private static ClusterId cluster(Setting setting) {
@@ -191,12 +166,9 @@ public record AgentConf(Path file, Optional<ClusterId> cluster, Optional<NodeId>
         }
     }
 
-    private static List<String> linesOf(Path file) {
+    public static List<String> linesOf(Path file) {
         try {
-            // Names and comments may use any encoding. The settings read here are ASCII.
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
+            return ConfFile.linesInAnyEncoding(file);
         } catch (IOException e) {
             String reason = Files.exists(file) ? "cannot be read" : "does not exist";
             throw CommandFailed.badConfig("configuration file " + file + " " + reason + ": specify another with -f");

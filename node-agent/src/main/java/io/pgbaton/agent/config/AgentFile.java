@@ -1,6 +1,7 @@
 package io.pgbaton.agent.config;
 
 import io.pgbaton.agent.lease.LeaseRules;
+import io.pgbaton.contracts.conf.ConfFile;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.id.NodeName;
@@ -46,7 +47,13 @@ public final class AgentFile {
     }
 
     public static AgentConfig.Loaded load(Path file) {
-        return load(SettingsReader.unambiguous(ConfFile.read(file)));
+        List<ConfFile.Entry> entries;
+        try {
+            entries = ConfFile.read(file);
+        } catch (IllegalArgumentException e) {
+            throw new AgentConfigException(String.valueOf(e.getMessage()));
+        }
+        return load(SettingsReader.unambiguous(entries));
     }
 
     static AgentConfig.Loaded load(SettingsReader settings) {

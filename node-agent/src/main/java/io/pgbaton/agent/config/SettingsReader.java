@@ -1,6 +1,7 @@
 package io.pgbaton.agent.config;
 
 import io.pgbaton.agent.state.FileModes;
+import io.pgbaton.contracts.conf.ConfFile;
 import io.pgbaton.contracts.conf.ConfLine;
 import io.pgbaton.contracts.conf.Units;
 import io.pgbaton.credentials.CredentialsDirectory;

@@ -2,6 +2,7 @@ package io.pgbaton.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.contracts.conf.ConfFile;
 import io.pgbaton.fleet.access.ConfigurationReference;
 import java.io.IOException;
 import java.nio.file.Files;
