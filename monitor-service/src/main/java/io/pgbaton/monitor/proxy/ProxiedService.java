@@ -1,18 +1,23 @@
 package io.pgbaton.monitor.proxy;
 
+import io.pgbaton.service.access.ProxiedRoute;
+import java.util.stream.Collectors;
+
 /// The services whose routes the monitor proxies.
 enum ProxiedService {
-    FAILOVER(
-            "failover service",
-            "/api/v1/(clusters/[^/]+/(view|explanations|what-if|requests)|requests/[^/]+|ownership|parameters|hba|policies|operations(/.*)?)"),
-    NOTIFIER("notifier", "/api/v1/(deliveries|incidents|silences|targets|subscriptions)(/.*)?");
+    FAILOVER("failover service", ProxiedRoute.Service.FAILOVER),
+    NOTIFIER("notifier", ProxiedRoute.Service.NOTIFIER);
 
     private final String title;
     private final String routes;
 
-    ProxiedService(String title, String routes) {
+    ProxiedService(String title, ProxiedRoute.Service service) {
         this.title = title;
-        this.routes = routes;
+        this.routes = ProxiedRoute.all().stream()
+                .filter(route -> route.service() == service)
+                .map(route -> route.path().replaceAll("\\{\\w+}", "[^/]+"))
+                .distinct()
+                .collect(Collectors.joining("|", "(?:", ")"));
     }
 
     String title() {

@@ -43,7 +43,7 @@ public final class AccessTable {
         }
     }
 
-    private static final List<Rule> RULES = List.of(
+    private static final List<Rule> DIRECT_RULES = List.of(
             // unauthenticated callers get only the status
             rule(Scope.NONE, VIEWER, "GET", "/q/health(/[a-z]+)?"),
             rule(Scope.NONE, VIEWER, "GET", "/(assets|webjars)/[\\w./@+-]+"),
@@ -68,24 +68,11 @@ public final class AccessTable {
             rule(Scope.SOME, VIEWER, "GET", "/api/v1/(clusters|fleet|events|history|findings|stream|discovery)"),
             rule(Scope.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}(/(readiness|series))?"),
             rule(Scope.SOME, ADMIN, "POST", "/api/v1/history/cleanup").withDryRunRole(OPERATOR),
-            rule(Scope.ALL, ADMIN, "GET", "/api/v1/audit"),
-            // failover service
-            rule(Scope.NAMED, VIEWER, "GET", "/api/v1/clusters/{cluster}/(view|explanations|what-if)"),
-            rule(Scope.NAMED, OPERATOR, "POST", "/api/v1/clusters/{cluster}/requests"),
-            rule(Scope.SOME, VIEWER, "GET", "/api/v1/requests/[^/;%]+"),
-            rule(Scope.SOME, VIEWER, "GET", "/api/v1/ownership"),
-            rule(Scope.SOME, VIEWER, "GET", "/api/v1/(parameters|hba|policies|operations(/[\\w-]{1,40})?)"),
-            rule(Scope.SOME, OPERATOR, "POST", "/api/v1/operations(/[\\w-]{1,40}/signals)?"),
-            // notifier
-            rule(Scope.ALL, VIEWER, "GET", "/api/v1/(deliveries|incidents|silences|targets|subscriptions/schema)"),
-            rule(Scope.ALL, OPERATOR, "GET", "/api/v1/(targets/preview|subscriptions)"),
-            // a dry run changes nothing
-            rule(Scope.ALL, ADMIN, "PUT", "/api/v1/subscriptions").withDryRunRole(OPERATOR),
-            rule(Scope.ALL, ADMIN, "PUT|DELETE", "/api/v1/subscriptions/[\\w.-]{1,100}")
-                    .withDryRunRole(OPERATOR),
-            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/(deliveries/replay|silences|targets/test|subscriptions/check)"),
-            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/incidents/[^/;%]+/resolve"),
-            rule(Scope.ALL, OPERATOR, "POST", "/api/v1/(incidents/[^/;%]+/acknowledge|silences/[^/;%]+/end)"));
+            rule(Scope.ALL, ADMIN, "GET", "/api/v1/audit"));
+
+    private static final List<Rule> RULES = Stream.concat(
+                    DIRECT_RULES.stream(), ProxiedRoute.all().stream().map(AccessTable::rule))
+            .toList();
 
     private AccessTable() {}
 
@@ -96,6 +83,20 @@ public final class AccessTable {
                 role,
                 role,
                 scope);
+    }
+
+    /// The notifier's data cannot be split by cluster. A dry run changes nothing, so an operator may request it.
+    private static Rule rule(ProxiedRoute route) {
+        Scope scope = switch (route.service()) {
+            case FAILOVER -> route.path().contains("{cluster}") ? Scope.NAMED : Scope.SOME;
+            case NOTIFIER -> Scope.ALL;
+        };
+        String path = route.path()
+                .replace("operations/{id}", "operations/[\\w-]{1,40}")
+                .replace("{id}", "[^/;%]+")
+                .replace("{name}", "[\\w.-]{1,100}");
+        return rule(scope, route.role(), route.method(), path)
+                .withDryRunRole(route.role() == ADMIN ? OPERATOR : route.role());
     }
 
     private static Optional<Rule> find(String method, String path) {
