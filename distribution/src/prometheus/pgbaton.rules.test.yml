@@ -18,7 +18,7 @@ tests:
             exp_annotations:
               summary: 'Cluster orders has no writable primary'
               description: 'Run "pgbaton cluster explain orders" to see why no failover has completed.'
-              runbook: 'docs/troubleshooting/no-failover.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonnoprimary'
       - {eval_time: 3m30s, alertname: PgbatonNoPrimary}
       - eval_time: 30s
         alertname: PgbatonTwoPrimaries
@@ -27,7 +27,7 @@ tests:
             exp_annotations:
               summary: 'Split-brain: more than one node of billing accepts writes'
               description: 'Run "pgbaton cluster show billing" and stop the node that is not the registered primary.'
-              runbook: 'docs/troubleshooting/cluster-halted.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatontwoprimaries'
       - {eval_time: 90s, alertname: PgbatonTwoPrimaries}
 
   - name: findings keep their severity, and notices do not alert
@@ -43,8 +43,8 @@ tests:
           - exp_labels: {cluster: orders, finding: disk_filling, severity: error}
             exp_annotations:
               summary: 'Cluster orders has the open finding disk_filling'
-              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
-              runbook: 'docs/reference/findings.md'
+              description: 'Run "pgbaton doctor --cluster orders" to see the details and the fix.'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfinding'
 
   - name: a reboot delays the findings that it causes, and keeps earlier alerts firing
     interval: 1m
@@ -60,16 +60,16 @@ tests:
           - exp_labels: {cluster: orders, finding: standby_lagging, severity: warning}
             exp_annotations:
               summary: 'Cluster orders has the open finding standby_lagging'
-              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
-              runbook: 'docs/reference/findings.md'
+              description: 'Run "pgbaton doctor --cluster orders" to see the details and the fix.'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfinding'
       - eval_time: 14m
         alertname: PgbatonFinding
         exp_alerts:
           - exp_labels: {cluster: orders, finding: node_silent, severity: warning}
             exp_annotations:
               summary: 'Cluster orders has the open finding node_silent'
-              description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
-              runbook: 'docs/reference/findings.md'
+              description: 'Run "pgbaton doctor --cluster orders" to see the details and the fix.'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfinding'
 
   - name: an unreachable node alerts directly only while the history database is down
     interval: 30s
@@ -85,7 +85,7 @@ tests:
             exp_annotations:
               summary: 'Node 2 of orders is not sending heartbeats'
               description: 'Check the host, the agent and its connection to Kafka.'
-              runbook: 'docs/troubleshooting/agent-not-starting.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonnodesilent'
 
   - name: a missing service alerts
     interval: 30s
@@ -101,7 +101,7 @@ tests:
             exp_annotations:
               summary: 'The failover service is down'
               description: 'No failover service is reachable, so a failed primary will not be replaced.'
-              runbook: 'docs/troubleshooting/no-failover.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfailoverservicedown'
       - {eval_time: 7m30s, alertname: PgbatonMonitorDown}
 
   - name: a failover alerts for ten minutes
@@ -116,7 +116,7 @@ tests:
             exp_annotations:
               summary: 'Cluster orders failed over'
               description: 'Run "pgbaton cluster explain orders" to see the cause and any data loss. Check that the old primary rejoins.'
-              runbook: 'docs/troubleshooting/standby-not-rejoining.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfailover'
       - {eval_time: 15m, alertname: PgbatonFailover}
 
   - name: an archive gap alerts for an hour
@@ -131,7 +131,7 @@ tests:
             exp_annotations:
               summary: 'WAL may be missing from the archive of a cluster'
               description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
-              runbook: 'docs/troubleshooting/replication-problems.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonarchivegap'
       - {eval_time: 65m, alertname: PgbatonArchiveGap}
 
   - name: the fleet-wide alert reports a missing primary without per-cluster series
@@ -146,8 +146,8 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: '2 clusters have no writable primary'
-              description: 'Run "pgbaton fleet show" to list the affected clusters.'
-              runbook: 'docs/troubleshooting/no-failover.md'
+              description: 'Run "pgbaton fleet show --sick" to list the affected clusters.'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonclusterswithoutprimary'
       - {eval_time: 2m, alertname: PgbatonClustersWithoutPrimary}
 
   - name: a cluster that has a primary but cannot fail over
@@ -167,7 +167,7 @@ tests:
             exp_annotations:
               summary: 'Cluster orders cannot fail over (LAG_ABOVE_LIMIT)'
               description: 'Run "pgbaton cluster show orders" to see the obstacle and the next step.'
-              runbook: 'docs/troubleshooting/no-failover.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatoncannotfailover'
 
   - name: the fleet-wide alert does not fire with per-cluster series
     interval: 30s
@@ -192,7 +192,7 @@ tests:
             exp_annotations:
               summary: 'The history database is 6m 40s behind Kafka'
               description: 'The monitors are writing records more slowly than the fleet produces them.'
-              runbook: 'docs/monitoring/history.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonhistorybehind'
 
   - name: unassigned partitions alert
     interval: 30s
@@ -207,7 +207,7 @@ tests:
             exp_annotations:
               summary: 'Some clusters are not assigned to a failover service'
               description: 'These clusters cannot fail over. Run "pgbaton service status" for details.'
-              runbook: 'docs/troubleshooting/no-failover.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonnobodydecides'
 
   - name: service errors alert
     interval: 1m
@@ -225,7 +225,7 @@ tests:
             exp_annotations:
               summary: 'The history database is unavailable'
               description: 'Findings are not evaluated, and samples are lost if the outage exceeds one hour.'
-              runbook: 'docs/monitoring/history.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonhistorydown'
       - eval_time: 5m
         alertname: PgbatonHistoryRowsRefused
         exp_alerts:
@@ -233,7 +233,7 @@ tests:
             exp_annotations:
               summary: 'The history database rejected rows for events'
               description: 'The log of the monitor service lists the rejected rows.'
-              runbook: 'docs/monitoring/history.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonhistoryrowsrefused'
       - eval_time: 5m
         alertname: PgbatonRecordsUnreadable
         exp_alerts:
@@ -241,15 +241,15 @@ tests:
             exp_annotations:
               summary: 'Topic pgbaton.events contains invalid records'
               description: 'A producer is writing malformed or misplaced records. The log of the monitor service gives their offsets.'
-              runbook: 'docs/troubleshooting/kafka-outage.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonrecordsunreadable'
       - eval_time: 5m
         alertname: PgbatonNotificationsLost
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: 'Notifications could not be delivered'
-              description: 'All delivery attempts failed. GET /api/v1/deliveries on the notifier lists the affected notifications.'
-              runbook: 'docs/monitoring/notifications.md'
+              description: 'All delivery attempts failed. Run "pgbaton notify log --state dead" to list the affected notifications.'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonnotificationslost'
       - {eval_time: 19m, alertname: PgbatonNotificationsLost}
 
   - name: rejected signatures and logins alert
@@ -268,7 +268,7 @@ tests:
             exp_annotations:
               summary: 'Records in pgbaton.decisions failed signature verification (forged)'
               description: 'Run "pgbaton service status" to see the last rejected record.'
-              runbook: 'docs/troubleshooting/expired-certificates.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonsignaturesrefused'
       - {eval_time: 15m, alertname: PgbatonSignaturesRefused}
       - {eval_time: 5m, alertname: PgbatonLoginsRefused}
       - eval_time: 10m
@@ -278,7 +278,7 @@ tests:
             exp_annotations:
               summary: 'Repeated authentication failures'
               description: 'Run "pgbaton audit show" to see the source addresses.'
-              runbook: 'docs/troubleshooting/expired-certificates.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonloginsrefused'
       - {eval_time: 22m, alertname: PgbatonLoginsRefused}
 
   - name: an overdue certificate alerts once for all services
@@ -296,7 +296,7 @@ tests:
             exp_annotations:
               summary: 'The certificate of kafka-1:8745 is overdue for renewal'
               description: 'Kafka connections fail when it expires, and no cluster can fail over without them. Run "pgbaton doctor" on that host.'
-              runbook: 'docs/troubleshooting/expired-certificates.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatoncertificateexpiring'
       - {eval_time: 17m, alertname: PgbatonCertificateExpiring}
 
   - name: unsafe topics alert once for all failover services
@@ -313,7 +313,7 @@ tests:
             exp_annotations:
               summary: '6 Kafka topics have unsafe replication or retention settings'
               description: 'Run "pgbaton service status" to list the settings. See docs/reference/topics.md to change them.'
-              runbook: 'docs/troubleshooting/kafka-outage.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatontopicsunsafe'
       - {eval_time: 17m, alertname: PgbatonTopicsUnsafe}
 
   - name: a lasting backlog alerts, but a short one does not
@@ -329,7 +329,7 @@ tests:
             exp_annotations:
               summary: 'Failover service f1 is behind the heartbeats, which delays failovers'
               description: 'Add CPU, heap or failover service instances.'
-              runbook: 'docs/installation/sizing.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonfailoverbehind'
       - {eval_time: 6m, alertname: PgbatonFailoverBehind}
 
   - name: views that are not restored alert, but a prompt restore does not
@@ -346,7 +346,7 @@ tests:
             exp_annotations:
               summary: '3 clusters have no view in the decision log and cannot fail over'
               description: 'Kafka has lost data, and the views have not been restored.'
-              runbook: 'docs/troubleshooting/kafka-outage.md'
+              runbook: 'docs/troubleshooting/on-call.md#pgbatonviewsnotrestored'
 
   - name: a Kafka outage is one alert
     interval: 1m

@@ -1,6 +1,6 @@
 # Prometheus alerting rules. Load them with: rule_files: [/opt/pgbaton/share/prometheus/pgbaton.rules.yml]
 # They require the metrics of the monitor, failover and notifier services. All monitors export the same fleet metrics,
-# so the rules use max by (...) to produce a single alert. The runbook annotation names the troubleshooting page.
+# so the rules use max by (...) to produce a single alert. The runbook annotation names the alert's entry in the manual.
 #
 # See docs/reference/metrics.md for the metrics. To route alerts by a cluster label, join it to the expression:
 #   ... * on (cluster) group_left (value) pgbaton_cluster_label{label="team"}
@@ -23,7 +23,7 @@ groups:
         annotations:
           summary: 'Split-brain: more than one node of {{ $labels.cluster }} accepts writes'
           description: 'Run "pgbaton cluster show {{ $labels.cluster }}" and stop the node that is not the registered primary.'
-          runbook: 'docs/troubleshooting/cluster-halted.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatontwoprimaries'
 
       - alert: PgbatonNoPrimary
         expr: >-
@@ -34,7 +34,7 @@ groups:
         annotations:
           summary: 'Cluster {{ $labels.cluster }} has no writable primary'
           description: 'Run "pgbaton cluster explain {{ $labels.cluster }}" to see why no failover has completed.'
-          runbook: 'docs/troubleshooting/no-failover.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnoprimary'
 
       # Replaces PgbatonNoPrimary if per-cluster series are disabled (pgbaton.metrics.clusters=false).
       - alert: PgbatonClustersWithoutPrimary
@@ -43,8 +43,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} clusters have no writable primary'
-          description: 'Run "pgbaton fleet show" to list the affected clusters.'
-          runbook: 'docs/troubleshooting/no-failover.md'
+          description: 'Run "pgbaton fleet show --sick" to list the affected clusters.'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonclusterswithoutprimary'
 
       # The other reasons have a finding or a fleet-wide alert, or are an operator's choice.
       - alert: PgbatonCannotFailOver
@@ -57,7 +57,7 @@ groups:
         annotations:
           summary: 'Cluster {{ $labels.cluster }} cannot fail over ({{ $labels.reason }})'
           description: 'Run "pgbaton cluster show {{ $labels.cluster }}" to see the obstacle and the next step.'
-          runbook: 'docs/troubleshooting/no-failover.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatoncannotfailover'
 
       - alert: PgbatonFailover
         expr: max by (cluster) (increase(pgbaton_failovers_total[10m])) > 0 unless on () pgbaton:notifier_alerting
@@ -65,7 +65,7 @@ groups:
         annotations:
           summary: 'Cluster {{ $labels.cluster }} failed over'
           description: 'Run "pgbaton cluster explain {{ $labels.cluster }}" to see the cause and any data loss. Check that the old primary rejoins.'
-          runbook: 'docs/troubleshooting/standby-not-rejoining.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonfailover'
 
       - alert: PgbatonArchiveGap
         expr: max(increase(pgbaton_archive_gaps_total[1h])) > 0 unless on () pgbaton:notifier_alerting
@@ -73,7 +73,7 @@ groups:
         annotations:
           summary: 'WAL may be missing from the archive of a cluster'
           description: 'Point-in-time recovery across the gap is impossible. Run "pgbaton cluster event --event archive_gap" to find the cluster, then take a new base backup.'
-          runbook: 'docs/troubleshooting/replication-problems.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonarchivegap'
 
       # New findings that a reboot explains. The three minutes let the node stream again and the findings resolve.
       - record: pgbaton:findings_of_reboots
@@ -93,8 +93,8 @@ groups:
           or (max by (cluster, finding, severity) (ALERTS{alertname="PgbatonFinding",alertstate="firing"}) unless on () max(pgbaton_monitor_ready) == 1)
         annotations:
           summary: 'Cluster {{ $labels.cluster }} has the open finding {{ $labels.finding }}'
-          description: 'GET /api/v1/findings returns the details. The entry for this finding in the runbook names its troubleshooting page.'
-          runbook: 'docs/reference/findings.md'
+          description: 'Run "pgbaton doctor --cluster {{ $labels.cluster }}" to see the details and the fix.'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonfinding'
 
       # Replaces the node_silent finding while the history database is unavailable.
       - alert: PgbatonNodeSilent
@@ -104,7 +104,7 @@ groups:
         annotations:
           summary: 'Node {{ $labels.node }} of {{ $labels.cluster }} is not sending heartbeats'
           description: 'Check the host, the agent and its connection to Kafka.'
-          runbook: 'docs/troubleshooting/agent-not-starting.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnodesilent'
 
   - name: pgbaton-services
     rules:
@@ -125,7 +125,7 @@ groups:
         annotations:
           summary: 'Kafka is unreachable, and automatic failover is unavailable'
           description: 'The state of all clusters is unknown until Kafka is restored.'
-          runbook: 'docs/troubleshooting/kafka-outage.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonkafkaunreachable'
 
       - alert: PgbatonServiceNotReady
         expr: >-
@@ -136,7 +136,7 @@ groups:
         annotations:
           summary: 'The {{ $labels.component }} service at {{ $labels.instance }} is running but not ready'
           description: 'It is stalled, overloaded or cut off from Kafka. Its log gives the cause.'
-          runbook: 'docs/troubleshooting/services.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonservicenotready'
 
       # The loss of the last instance has its own alert.
       - alert: PgbatonInstanceDown
@@ -148,7 +148,7 @@ groups:
         annotations:
           summary: 'The {{ $labels.component }} service at {{ $labels.instance }} is down'
           description: 'Other instances of this service are running.'
-          runbook: 'docs/troubleshooting/services.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatoninstancedown'
 
       - alert: PgbatonFailoverServiceDown
         expr: absent(pgbaton_failover_clusters)
@@ -157,7 +157,7 @@ groups:
         annotations:
           summary: 'The failover service is down'
           description: 'No failover service is reachable, so a failed primary will not be replaced.'
-          runbook: 'docs/troubleshooting/no-failover.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonfailoverservicedown'
 
       - alert: PgbatonNobodyDecides
         expr: min(pgbaton_failover_partitions_undecided) > 0 unless on () pgbaton:kafka_unreachable
@@ -166,7 +166,7 @@ groups:
         annotations:
           summary: 'Some clusters are not assigned to a failover service'
           description: 'These clusters cannot fail over. Run "pgbaton service status" for details.'
-          runbook: 'docs/troubleshooting/no-failover.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnobodydecides'
 
       # Each failover service counts only the clusters in its own partitions.
       - alert: PgbatonViewsNotRestored
@@ -176,7 +176,7 @@ groups:
         annotations:
           summary: '{{ $value }} clusters have no view in the decision log and cannot fail over'
           description: 'Kafka has lost data, and the views have not been restored.'
-          runbook: 'docs/troubleshooting/kafka-outage.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonviewsnotrestored'
 
       - alert: PgbatonTopicsUnsafe
         expr: max(pgbaton_failover_topics_unsafe) > 0
@@ -185,7 +185,7 @@ groups:
         annotations:
           summary: '{{ $value }} Kafka topics have unsafe replication or retention settings'
           description: 'Run "pgbaton service status" to list the settings. See docs/reference/topics.md to change them.'
-          runbook: 'docs/troubleshooting/kafka-outage.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatontopicsunsafe'
 
       - alert: PgbatonFailoverBehind
         expr: max by (instance) (pgbaton_failover_lag_seconds) >= 2 unless on () pgbaton:kafka_unreachable
@@ -194,7 +194,7 @@ groups:
         annotations:
           summary: 'Failover service {{ $labels.instance }} is behind the heartbeats, which delays failovers'
           description: 'Add CPU, heap or failover service instances.'
-          runbook: 'docs/installation/sizing.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonfailoverbehind'
 
       - alert: PgbatonMonitorDown
         expr: absent(pgbaton_fleet_clusters)
@@ -203,7 +203,7 @@ groups:
         annotations:
           summary: 'The monitor service is down'
           description: 'No monitor service is reachable. The web UI, findings and cluster alerts are unavailable.'
-          runbook: 'docs/troubleshooting/services.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonmonitordown'
 
       - alert: PgbatonHistoryDown
         expr: max(pgbaton_history_up) == 0
@@ -212,7 +212,7 @@ groups:
         annotations:
           summary: 'The history database is unavailable'
           description: 'Findings are not evaluated, and samples are lost if the outage exceeds one hour.'
-          runbook: 'docs/monitoring/history.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonhistorydown'
 
       - alert: PgbatonHistoryBehind
         expr: max(pgbaton_history_behind_seconds) > 300 and on () max(pgbaton_history_up) == 1 unless on () pgbaton:kafka_unreachable
@@ -221,7 +221,7 @@ groups:
         annotations:
           summary: 'The history database is {{ $value | humanizeDuration }} behind Kafka'
           description: 'The monitors are writing records more slowly than the fleet produces them.'
-          runbook: 'docs/monitoring/history.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonhistorybehind'
 
       - alert: PgbatonHistoryRowsRefused
         expr: sum by (table) (increase(pgbaton_history_rows_total{result="refused"}[15m])) > 0
@@ -229,7 +229,7 @@ groups:
         annotations:
           summary: 'The history database rejected rows for {{ $labels.table }}'
           description: 'The log of the monitor service lists the rejected rows.'
-          runbook: 'docs/monitoring/history.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonhistoryrowsrefused'
 
       - alert: PgbatonRecordsUnreadable
         expr: sum by (topic) (increase(pgbaton_records_total{result=~"malformed|misplaced"}[15m])) > 0
@@ -237,7 +237,7 @@ groups:
         annotations:
           summary: 'Topic {{ $labels.topic }} contains invalid records'
           description: 'A producer is writing malformed or misplaced records. The log of the monitor service gives their offsets.'
-          runbook: 'docs/troubleshooting/kafka-outage.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonrecordsunreadable'
 
       # Every consumer counts the same record, so use max and not sum.
       - alert: PgbatonSignaturesRefused
@@ -246,7 +246,7 @@ groups:
         annotations:
           summary: 'Records in {{ $labels.topic }} failed signature verification ({{ $labels.reason }})'
           description: 'Run "pgbaton service status" to see the last rejected record.'
-          runbook: 'docs/troubleshooting/expired-certificates.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonsignaturesrefused'
 
       # Renewal starts with a third of the lifetime left, and is overdue with a ninth.
       - alert: PgbatonCertificateExpiring
@@ -256,7 +256,7 @@ groups:
         annotations:
           summary: 'The certificate of {{ $labels.holder }} is overdue for renewal'
           description: 'Kafka connections fail when it expires, and no cluster can fail over without them. Run "pgbaton doctor" on that host.'
-          runbook: 'docs/troubleshooting/expired-certificates.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatoncertificateexpiring'
 
       # A few failures are normal, for example when a token expires.
       - alert: PgbatonLoginsRefused
@@ -265,7 +265,7 @@ groups:
         annotations:
           summary: 'Repeated authentication failures'
           description: 'Run "pgbaton audit show" to see the source addresses.'
-          runbook: 'docs/troubleshooting/expired-certificates.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonloginsrefused'
 
       - alert: PgbatonNotifierDown
         expr: absent(pgbaton_notifier_log_available)
@@ -274,7 +274,7 @@ groups:
         annotations:
           summary: 'The notifier is down'
           description: 'No notifier is reachable, so no e-mail, page or webhook is sent.'
-          runbook: 'docs/troubleshooting/services.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnotifierdown'
 
       - alert: PgbatonReceiverFailing
         expr: max by (target) (pgbaton_notifier_breaker_state > 0 and max_over_time(pgbaton_notifier_breaker_state[10m]) == 2)
@@ -283,7 +283,7 @@ groups:
         annotations:
           summary: 'Notifications to {{ $labels.target }} are failing'
           description: 'Its circuit breaker is open. Run "pgbaton notify log" to see the last response.'
-          runbook: 'docs/monitoring/notifications.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonreceiverfailing'
 
       - alert: PgbatonNotificationsDelayed
         expr: >-
@@ -294,7 +294,7 @@ groups:
         annotations:
           summary: 'Notifications are waiting to be delivered'
           description: 'Run "pgbaton notify log --state pending" to list them.'
-          runbook: 'docs/monitoring/notifications.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnotificationsdelayed'
 
       - alert: PgbatonNotifierBehind
         expr: >-
@@ -305,7 +305,7 @@ groups:
         annotations:
           summary: 'A notifier reads events more than a minute late'
           description: 'Check the CPU usage and the clock of its host, or add a notifier.'
-          runbook: 'docs/installation/sizing.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnotifierbehind'
 
       - alert: PgbatonDeliveryLogDown
         expr: min(pgbaton_notifier_log_available) == 0 unless max(pgbaton_history_up) == 0
@@ -314,12 +314,12 @@ groups:
         annotations:
           summary: 'A notifier cannot use its database'
           description: 'Notifications continue from memory, without acknowledgments or new silences.'
-          runbook: 'docs/troubleshooting/services.md'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatondeliverylogdown'
 
       - alert: PgbatonNotificationsLost
         expr: sum(increase(pgbaton_notifier_dead_letters_total[15m])) > 0
         labels: {severity: warning}
         annotations:
           summary: 'Notifications could not be delivered'
-          description: 'All delivery attempts failed. GET /api/v1/deliveries on the notifier lists the affected notifications.'
-          runbook: 'docs/monitoring/notifications.md'
+          description: 'All delivery attempts failed. Run "pgbaton notify log --state dead" to list the affected notifications.'
+          runbook: 'docs/troubleshooting/on-call.md#pgbatonnotificationslost'
