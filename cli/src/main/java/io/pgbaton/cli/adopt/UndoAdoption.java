@@ -99,7 +99,7 @@ record UndoAdoption(Session session, AdoptedNode adopted, RequestOptions options
                         + agent.get("node_id").orElse("")));
         if (Files.exists(state.resolve("standing"))) {
             throw CommandFailed.badConfig("this node is already managed by pgbaton: " + state
-                    + " contains its protocol state. To remove pgbaton from a node, see docs/installation/agents.md");
+                    + " contains its protocol state. To remove pgbaton from a node, see docs/operations/nodes.md");
         }
     }
 
