@@ -230,7 +230,7 @@ final class CommandCatalog {
                 new Entry("unpause", ServiceUnpauseCommand::new, "resume"));
         tree.object(
                 "site",
-                "Manage a standby cluster at a second site",
+                "Manage a standby site for disaster recovery",
                 new Entry("set", SiteSetCommand::new),
                 new Entry("unset", SiteUnsetCommand::new),
                 new Entry("switchover", SiteSwitchoverCommand::new));

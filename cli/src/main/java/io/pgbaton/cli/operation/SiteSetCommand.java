@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton site set`: makes the nodes at a second site a standby cluster.
+/// `pgbaton site set`: makes the nodes at some locations a standby site.
 @Command(
         name = "set",
         description = {
-            "Makes the nodes at the given locations a standby cluster: one of them streams from the primary, the others stream from that leader, and none is promoted automatically."
+            "Makes the nodes at the given locations a standby site: one of them streams from the primary, the others stream from that leader, and none is promoted automatically."
         },
         footer = {"", "Examples:", "  pgbaton site set orders --standby west"})
 public final class SiteSetCommand extends OperationVerb {

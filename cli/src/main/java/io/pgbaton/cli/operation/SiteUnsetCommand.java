@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `pgbaton site unset`: dissolves a standby cluster.
+/// `pgbaton site unset`: dissolves a standby site.
 @Command(
         name = "unset",
         description = {"Makes the nodes of the standby site ordinary standbys."},

@@ -104,7 +104,7 @@ public sealed interface OperationAction {
     /// Ends the evacuation of `place`, or all evacuations if that is null.
     record Restore(@Nullable Place place) implements OperationAction {}
 
-    /// Makes the nodes in `locations` a standby cluster. An empty list joins both sites again.
+    /// Makes the nodes in `locations` a standby site. An empty list joins both sites again.
     record DefineSite(List<String> locations) implements OperationAction {
 
         public DefineSite {
