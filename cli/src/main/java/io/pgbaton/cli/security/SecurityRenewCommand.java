@@ -174,7 +174,7 @@ public final class SecurityRenewCommand implements Verb {
                 && !component.path().equals(Path.of(CaDirectoryOptions.DEFAULT_DIRECTORY, "kafka"))) {
             changes.addNextStep("Load the new certificate on "
                     + component.path().getFileName() + ": restart the broker, or reload its keystore with"
-                    + " kafka-configs.sh (see docs/security/key-rotation.md)");
+                    + " kafka-configs.sh (see docs/security/tls.md)");
         }
         return Optional.empty();
     }

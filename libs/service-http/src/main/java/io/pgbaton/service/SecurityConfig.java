@@ -13,8 +13,8 @@ public interface SecurityConfig {
     /// The directory with this service's certificates and keys, as created by `pgbaton security`.
     Optional<Path> credentials();
 
-    /// Failover service only: the CA directory, used to enroll nodes and renew certificates. Set it on one
-    /// instance.
+    /// Failover service only: the CA directory, used to enroll nodes and renew certificates.
+    /// Every control host has a copy. In a manual installation, set it on one instance.
     Optional<Path> authority();
 
     /// How to handle Kafka records without a valid signature: `require`, `warn` or `off`. Individual clusters can
