@@ -1,5 +1,4 @@
-/// Candidate selection: the responses to a freeze, what they prove about the lease and about acknowledged commits,
-/// and the ranking.
+/// Candidate selection: the responses to a freeze, and what they prove about the lease and about acknowledged commits.
 @NullMarked
 package io.pgbaton.failover.decide.candidate;
 
