@@ -137,8 +137,10 @@ record ControlSetup(Session session, LocalInstallation installation, ControlSett
             plan.add(
                     "acls",
                     "create the ACLs in Kafka at " + settings.bus(),
-                    () -> SetupPlan.retry(
-                            "pgbaton-kafka",
+                    () -> SetupPlan.retryOrAdvise(
+                            settings.kafka() == null
+                                    ? "see journalctl -u pgbaton-kafka"
+                                    : "the brokers must trust pgbaton's CA: see docs/installation/kafka.md",
                             () -> installation
                                     .cli(
                                             "security",

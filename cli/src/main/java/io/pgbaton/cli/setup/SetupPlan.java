@@ -112,6 +112,10 @@ public final class SetupPlan {
 
     /// Repeats `check` until it stops failing. After a timeout, the error points to the log of `unit`.
     public static void retry(String unit, Runnable check) {
+        retryOrAdvise("see journalctl -u " + unit, check);
+    }
+
+    public static void retryOrAdvise(String advice, Runnable check) {
         long deadline = System.nanoTime() + WAIT.toNanos();
         while (true) {
             try {
@@ -119,7 +123,7 @@ public final class SetupPlan {
                 return;
             } catch (CommandFailed e) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new CommandFailed(e.exitCode(), e.line() + " (see journalctl -u " + unit + ")");
+                    throw new CommandFailed(e.exitCode(), e.line() + " (" + advice + ")");
                 }
                 LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
             }

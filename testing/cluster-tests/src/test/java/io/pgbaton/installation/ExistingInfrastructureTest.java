@@ -15,9 +15,7 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs `init` and `join` from the tarball, with an existing history database and a Kafka that has its own CA and a
-/// topic
-/// policy, and requires a password.
+/// Runs `init` and `join` from the tarball, with a Kafka that has a topic policy and an existing history database.
 @Tag("installation")
 class ExistingInfrastructureTest {
 
@@ -55,7 +53,6 @@ class ExistingInfrastructureTest {
                 username="broker" password="internal" user_broker="internal" user_dba="s3cret'$x#";
             END
             cp policy.jar /opt/pgbaton/lib/kafka/
-            systemd-run --unit company-kafka /opt/pgbaton/bin/pgbaton-kafka -f /root/broker.properties
             cat >client.properties <<'END'
             security.protocol=SASL_SSL
             sasl.mechanism=PLAIN
@@ -64,6 +61,21 @@ class ExistingInfrastructureTest {
             ssl.truststore.location=/etc/kafka.crt
             END
             """;
+
+    /// Follows docs/installation/kafka.md, while the first `init` is waiting for the broker.
+    private static final String KAFKA_WITH_FLEET_CA = """
+            mkdir /etc/kafka
+            pgbaton security issue server/kafka-1 --hosts control --output /etc/kafka/pgbaton
+            sed -e 's/SASL_SSL/SSL/g' -e 's/:PLAINTEXT/:SSL/' -e '/^ssl\\|sasl\\|username/d' -i broker.properties
+            pgbaton security kafka | sed '/^$/q' >>broker.properties
+            sed -i 's/127.0.0.1/control/' broker.properties
+            """;
+
+    private static final String START_KAFKA =
+            "systemd-run --unit company-kafka /opt/pgbaton/bin/pgbaton-kafka -f /root/broker.properties";
+
+    private static final String MAKE_KAFKA_SAFE =
+            "sed -i /^unclean/d broker.properties && systemctl restart company-kafka";
 
     private static final String DATABASE = """
             sudo -iu postgres psql -v ON_ERROR_STOP=1 <<'END'
@@ -79,23 +91,17 @@ class ExistingInfrastructureTest {
 
     @Test
     void fleetUsesTheGivenKafkaAndDatabase() throws IOException {
-        String missing = HostRequirements.missing().orElse("");
-        assumeTrue(missing.isEmpty(), missing);
-        Map<String, String> addresses = Map.of("control", "10.0.0.5", "db1", "10.0.0.11");
-        try (DebianHosts hosts = new DebianHosts(addresses)) {
-            for (String host : addresses.keySet()) {
-                hosts.create(host);
-                hosts.run(host, ManualInstallationTest.PREREQUISITES + TARBALL);
-            }
-            writePolicy(hosts.home("control").resolve("policy.jar"));
-            hosts.run("control", KAFKA + DATABASE);
+        try (DebianHosts hosts = newHosts()) {
+            install(hosts, "control");
+            install(hosts, "db1");
+            hosts.run("control", KAFKA + DATABASE + START_KAFKA);
             hosts.run("db1", "echo '" + hosts.run("control", "cat /etc/kafka.crt") + "' >/etc/kafka.crt");
             hosts.run("db1", "pg_dropcluster --stop $(ls /etc/postgresql) main");
 
             assertThat(hosts.fails("control", INIT))
                     .contains("Send this request to the team", "unclean.leader.election.enable is true");
             hosts.run("control", "test ! -e /etc/pgbaton/security");
-            hosts.run("control", "sed -i /^unclean/d broker.properties && systemctl restart company-kafka");
+            hosts.run("control", MAKE_KAFKA_SAFE);
 
             String output = hosts.run("control", INIT);
             String join = output.lines()
@@ -109,6 +115,37 @@ class ExistingInfrastructureTest {
             hosts.eventually("db1", "sudo -iu postgres psql -c 'CREATE TABLE t ()'");
             hosts.eventually("control", "pgbaton cluster event --cluster orders | grep primary_register");
         }
+    }
+
+    @Test
+    void topicsAreCheckedWithTheFailoverServicesCertificate() throws IOException {
+        String init = "pgbaton init --host control.example.org --kafka control:9093";
+        try (DebianHosts hosts = newHosts()) {
+            install(hosts, "control");
+            hosts.run("control", KAFKA + "systemd-run -p StandardOutput=file:/root/init.log --unit setup " + init);
+            hosts.eventually("control", "grep 'done: create the CA' init.log");
+            hosts.run("control", KAFKA_WITH_FLEET_CA + START_KAFKA);
+            hosts.eventually("control", "systemctl is-failed setup");
+
+            assertThat(hosts.fails("control", init))
+                    .contains("Send this request to the team", "unclean.leader.election.enable is true");
+            hosts.run("control", "! systemctl is-active pgbaton-failover");
+            hosts.run("control", MAKE_KAFKA_SAFE);
+
+            assertThat(hosts.run("control", init)).contains("done: check the topics", "done: start the failover");
+        }
+    }
+
+    private static DebianHosts newHosts() {
+        String missing = HostRequirements.missing().orElse("");
+        assumeTrue(missing.isEmpty(), missing);
+        return new DebianHosts(Map.of("control", "10.0.0.5", "db1", "10.0.0.11"));
+    }
+
+    private static void install(DebianHosts hosts, String host) throws IOException {
+        hosts.create(host);
+        hosts.run(host, ManualInstallationTest.PREREQUISITES + TARBALL);
+        writePolicy(hosts.home(host).resolve("policy.jar"));
     }
 
     private static void writePolicy(Path jar) throws IOException {
