@@ -43,7 +43,7 @@ public record LocalInstallation(Path home) {
         }
         if (!hasSystemd()) {
             throw CommandFailed.badConfig(
-                    "systemd is not running on this host: follow docs/installation/services.md instead");
+                    "systemd is not running on this host: follow docs/installation/manual.md instead");
         }
     }
 

@@ -153,8 +153,8 @@ final class NodeSetup {
         requireValidCertificate();
         warnAboutTlsClients();
         found.obstacle(server).ifPresent(obstacle -> {
-            throw CommandFailed.badConfig(
-                    "the server in " + server.data() + " " + obstacle + ": follow docs/installation/agents.md instead");
+            throw CommandFailed.badConfig("the server in " + server.data() + " " + obstacle
+                    + ": see docs/installation/packages.md#servers-that-join-cannot-set-up");
         });
         server.startFileInUse().ifPresent(file -> {
             throw CommandFailed.badConfig(

@@ -31,7 +31,8 @@ public record RunbookLink(String page, Optional<URI> url) {
             case FAILOVER_PROMOTE, FAILOVER_ABORTED -> "operations/maintenance.md#after-a-failover";
             case STANDBY_SWITCHOVER, SWITCHOVER_PLANNED -> "operations/switchover.md";
             case SERVER_DOWN, STANDBY_FAILURE, NODE_FENCED, NODE_REJOIN -> "troubleshooting/standby-not-rejoining.md";
-            case PRIMARY_AGENT_UNREACHABLE, AGENT_REFUSED, AGENT_TURNED_AWAY -> "troubleshooting/agent-not-starting.md";
+            case PRIMARY_AGENT_UNREACHABLE, AGENT_REFUSED -> "troubleshooting/agent-not-starting.md";
+            case AGENT_TURNED_AWAY -> "troubleshooting/replication-problems.md#a-server-is-degraded";
             case CHILD_NODE_DISCONNECT, SYNCHRONOUS_DEGRADED, SERVER_DEGRADED, ARCHIVE_GAP ->
                 "troubleshooting/replication-problems.md";
             case VIEW_RESTORED, KAFKA_UNREACHABLE, KAFKA_RESTORED -> "troubleshooting/kafka-outage.md";
