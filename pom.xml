@@ -23,6 +23,7 @@
     <module>libs/kafka-broker</module>
     <module>libs/kafka-client</module>
     <module>libs/topics</module>
+    <module>libs/sql</module>
     <module>libs/service-http</module>
     <module>libs/service-messaging</module>
     <module>testing/local-fleet</module>
@@ -137,6 +138,11 @@
       <dependency>
         <groupId>io.pgbaton</groupId>
         <artifactId>service-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>sql</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

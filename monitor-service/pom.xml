@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>sql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>service-http</artifactId>
     </dependency>
     <dependency>

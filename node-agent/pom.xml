@@ -46,6 +46,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>sql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>kafka-client</artifactId>
     </dependency>
     <dependency>

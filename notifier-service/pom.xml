@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>sql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>credentials</artifactId>
     </dependency>
     <dependency>

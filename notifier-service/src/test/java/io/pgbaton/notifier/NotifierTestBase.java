@@ -7,7 +7,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -10,7 +10,7 @@ import io.pgbaton.monitor.history.table.EventTable;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.Partitions;
 import io.pgbaton.monitor.history.table.SampleTable;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -7,7 +7,7 @@ import io.pgbaton.monitor.fleet.ClusterSnapshot;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;

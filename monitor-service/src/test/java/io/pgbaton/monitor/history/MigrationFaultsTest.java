@@ -7,7 +7,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
 import io.pgbaton.monitor.fixture.HistorySchema;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;

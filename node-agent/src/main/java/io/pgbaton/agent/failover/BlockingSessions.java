@@ -4,6 +4,7 @@ import io.pgbaton.agent.health.ServerStatus;
 import io.pgbaton.agent.health.StatusQuery;
 import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.ServerProcesses;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -87,7 +88,7 @@ public final class BlockingSessions {
     /// `pg_signal_backend` it cannot terminate other roles' sessions, and even with it not those of a superuser.
     private void terminate(long pid) {
         try {
-            Jdbc.execute(connection, "SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
+            Sql.execute(connection, "SELECT pg_catalog.pg_terminate_backend(" + pid + ")");
         } catch (SQLException e) {
             if (processes.contains(pid)) {
                 ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);

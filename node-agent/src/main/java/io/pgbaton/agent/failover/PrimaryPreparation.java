@@ -2,7 +2,6 @@ package io.pgbaton.agent.failover;
 
 import io.pgbaton.agent.archive.ArchiveHandover;
 import io.pgbaton.agent.move.ServerContext;
-import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.TargetedRecovery;
 import io.pgbaton.agent.settings.SynchronizedStandbySlots;
 import io.pgbaton.contracts.decision.ClusterView;
@@ -10,6 +9,7 @@ import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.ArchiveBacklog;
+import io.pgbaton.sql.Sql;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -88,7 +88,7 @@ public final class PrimaryPreparation {
     void checkpointInBackground() {
         Thread.ofPlatform().daemon().name("checkpoint").start(() -> {
             try (Connection connection = server.postgres().connect(Duration.ofMinutes(10))) {
-                Jdbc.execute(connection, "CHECKPOINT");
+                Sql.execute(connection, "CHECKPOINT");
             } catch (SQLException e) {
                 LOG.warn("Failed to run a checkpoint after the promotion: {}", ServerContext.oneLine(e));
             }

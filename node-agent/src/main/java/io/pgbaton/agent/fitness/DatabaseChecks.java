@@ -7,6 +7,7 @@ import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
 import io.pgbaton.contracts.report.Defect;
 import io.pgbaton.contracts.report.Defect.Impact;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class DatabaseChecks {
         List<Defect> defects = new ArrayList<>(mismatches(connection, COLLATIONS));
         for (String collation : Jdbc.column(connection, USED_LOCALES)) {
             try {
-                Jdbc.execute(connection, "SELECT 'a'::text < 'b'::text COLLATE " + collation);
+                Sql.execute(connection, "SELECT 'a'::text < 'b'::text COLLATE " + collation);
             } catch (SQLException e) {
                 if (!mayLackLocale(e)) {
                     throw e;

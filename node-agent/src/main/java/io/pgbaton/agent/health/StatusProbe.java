@@ -1,10 +1,10 @@
 package io.pgbaton.agent.health;
 
-import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Ping;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -127,7 +127,7 @@ public final class StatusProbe implements AutoCloseable {
     /// Sets `statement_timeout`, so that a responsive server reports a blocked query before the client times out. A
     /// query that is not canceled indicates a hung server.
     static void setStatementTimeout(long millis, Connection session) throws SQLException {
-        Jdbc.execute(session, "SET statement_timeout = " + Math.max(1, millis));
+        Sql.execute(session, "SET statement_timeout = " + Math.max(1, millis));
     }
 
     private StatusQuery connect() throws SQLException {

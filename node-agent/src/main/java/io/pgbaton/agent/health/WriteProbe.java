@@ -1,7 +1,6 @@
 package io.pgbaton.agent.health;
 
 import io.pgbaton.agent.concurrent.Scheduler;
-import io.pgbaton.agent.postgres.Jdbc;
 import io.pgbaton.agent.postgres.Postgres;
 import io.pgbaton.agent.postgres.SessionFailure;
 import io.pgbaton.agent.postgres.Sessions;
@@ -9,6 +8,7 @@ import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.report.Readiness;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.sql.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -116,7 +116,7 @@ public final class WriteProbe {
                 StatusProbe.setStatementTimeout(INTERVAL_MILLIS, open);
             }
             if (needsCommit(open)) {
-                Jdbc.execute(open, WRITE);
+                Sql.execute(open, WRITE);
             }
             writtenAt = System.nanoTime();
             stalled = false;

@@ -1,5 +1,6 @@
 package io.pgbaton.agent.postgres;
 
+import io.pgbaton.sql.Sql;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -43,7 +44,7 @@ record AlterSystem(Connection connection, AutoConf file) {
 
     private boolean execute(String sql) throws SQLException {
         try {
-            Jdbc.execute(connection, sql);
+            Sql.execute(connection, sql);
             return true;
         } catch (SQLException e) {
             if (REFUSED.contains(String.valueOf(e.getSQLState()))) {

@@ -1,24 +1,16 @@
 package io.pgbaton.agent.postgres;
 
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Runs statements on a connection that the caller owns.
+/// Shorthands for the agent's queries, whose arguments and results are mostly text.
 public final class Jdbc {
     private Jdbc() {}
-
-    /// Converts the current row of a result.
-    public interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     /// Returns an empty string if this version of PostgreSQL does not have the setting.
     public static String setting(Connection connection, String name) throws SQLException {
@@ -32,24 +24,13 @@ public final class Jdbc {
     }
 
     /// Runs a query that returns one row.
-    public static <T> T row(Connection connection, String sql, RowReader<T> reader) throws SQLException {
+    public static <T> T row(Connection connection, String sql, Sql.RowMapper<T> reader) throws SQLException {
         return rows(connection, sql, reader).getFirst();
     }
 
-    public static <T> List<T> rows(Connection connection, String sql, RowReader<T> reader, String... arguments)
+    public static <T> List<T> rows(Connection connection, String sql, Sql.RowMapper<T> reader, String... arguments)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int index = 0; index < arguments.length; index++) {
-                statement.setString(index + 1, arguments[index]);
-            }
-            List<T> values = new ArrayList<>();
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    values.add(reader.read(row));
-                }
-            }
-            return values;
-        }
+        return Sql.of(sql, (Object[]) arguments).list(connection, reader);
     }
 
     /// Maps the first column of a query's result to the second, as text.
@@ -61,15 +42,9 @@ public final class Jdbc {
         return pairs;
     }
 
-    public static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
     /// Lets the server enforce `timeout`, because an abandoned session would wait for the checkpoint indefinitely.
     public static void checkpoint(Connection connection, Duration timeout) throws SQLException {
-        execute(connection, "SET statement_timeout = " + timeout.toMillis());
-        execute(connection, "CHECKPOINT");
+        Sql.execute(connection, "SET statement_timeout = " + timeout.toMillis());
+        Sql.execute(connection, "CHECKPOINT");
     }
 }

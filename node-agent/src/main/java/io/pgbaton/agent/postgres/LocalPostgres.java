@@ -3,6 +3,7 @@ package io.pgbaton.agent.postgres;
 import io.pgbaton.agent.concurrent.Pause;
 import io.pgbaton.agent.config.AgentConfig;
 import io.pgbaton.agent.state.FileErrors;
+import io.pgbaton.sql.Sql;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -225,7 +226,7 @@ public final class LocalPostgres implements Postgres {
 
     @Override
     public void promote(Connection open) throws SQLException {
-        Jdbc.execute(open, "SELECT pg_catalog.pg_promote(wait => false)");
+        Sql.execute(open, "SELECT pg_catalog.pg_promote(wait => false)");
     }
 
     @Override

@@ -29,6 +29,7 @@ final class AgentProgram {
     private static final List<String> REQUIRED_JARS = List.of(
             "contracts",
             "credentials",
+            "sql",
             "kafka-client",
             "postgresql",
             "bcprov",

@@ -2,7 +2,7 @@ package io.pgbaton.notifier.config;
 
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.SQLException;
 
 /// The `subscriptions` table, with one row per edition of the API-managed subscriptions.

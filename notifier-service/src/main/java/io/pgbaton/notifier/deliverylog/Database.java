@@ -1,6 +1,6 @@
 package io.pgbaton.notifier.deliverylog;
 
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.pgbaton.notifier.deliverylog;
 import io.pgbaton.notifier.delivery.DeliveryStatus;
 import io.pgbaton.notifier.delivery.QueuedDelivery;
 import io.pgbaton.notifier.delivery.ReceiverId;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

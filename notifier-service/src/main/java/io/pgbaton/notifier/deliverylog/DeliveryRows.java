@@ -11,7 +11,7 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -2,7 +2,7 @@ package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.receiver.NotificationReceiver;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

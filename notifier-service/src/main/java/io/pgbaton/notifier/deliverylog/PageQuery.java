@@ -1,7 +1,7 @@
 package io.pgbaton.notifier.deliverylog;
 
 import io.pgbaton.contracts.text.PrintableText;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

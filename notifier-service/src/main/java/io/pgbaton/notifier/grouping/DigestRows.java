@@ -6,7 +6,7 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.incident.Notice;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.time.Instant;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.pgbaton.notifier.delivery.ReceiverId;
 import io.pgbaton.notifier.deliverylog.BufferedDeliveryLog;
 import io.pgbaton.notifier.deliverylog.Database;
 import io.pgbaton.notifier.deliverylog.DeliveryLogException;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

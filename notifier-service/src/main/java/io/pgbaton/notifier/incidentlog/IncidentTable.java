@@ -14,7 +14,7 @@ import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.Incident;
 import io.pgbaton.notifier.incident.IncidentKey;
 import io.pgbaton.notifier.incident.InitialIncidentState;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

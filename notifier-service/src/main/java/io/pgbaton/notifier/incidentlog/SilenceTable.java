@@ -6,7 +6,7 @@ import io.pgbaton.notifier.deliverylog.DeliveryLogException;
 import io.pgbaton.notifier.route.Glob;
 import io.pgbaton.notifier.route.LabelMatcher;
 import io.pgbaton.notifier.route.Silence;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

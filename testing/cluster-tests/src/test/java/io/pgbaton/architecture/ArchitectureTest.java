@@ -96,6 +96,7 @@ class ArchitectureTest {
                                 "io.pgbaton.assessment..",
                                 "io.pgbaton.authority..",
                                 "io.pgbaton.topics..",
+                                "io.pgbaton.sql..",
                                 "io.pgbaton.service..",
                                 "io.pgbaton.messaging..",
                                 "io.pgbaton.kafka.."))

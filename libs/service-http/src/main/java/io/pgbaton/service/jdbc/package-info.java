@@ -1,4 +1,4 @@
-/// JDBC access for the services that use the history database.
+/// Schema migrations for the services that use the history database.
 @NullMarked
 package io.pgbaton.service.jdbc;
 

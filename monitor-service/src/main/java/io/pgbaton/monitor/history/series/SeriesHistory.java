@@ -6,7 +6,7 @@ import io.pgbaton.monitor.history.History;
 import io.pgbaton.monitor.history.table.HistoryDatabase;
 import io.pgbaton.monitor.history.table.PartitionedTable;
 import io.pgbaton.monitor.history.table.Partitions;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.ResultSet;

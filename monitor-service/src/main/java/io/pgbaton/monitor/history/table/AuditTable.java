@@ -4,7 +4,7 @@ import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.fleet.AuditEntry;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

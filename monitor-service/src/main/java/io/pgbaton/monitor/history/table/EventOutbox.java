@@ -2,7 +2,7 @@ package io.pgbaton.monitor.history.table;
 
 import io.pgbaton.contracts.ClusterEvent;
 import io.pgbaton.contracts.json.JsonCodec;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import io.pgbaton.contracts.Severity;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,7 +12,7 @@ import io.pgbaton.contracts.id.RequestId;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.monitor.fleet.EventFilter;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.monitor.diagnose.FindingKey;
 import io.pgbaton.monitor.diagnose.OpenFinding;
 import io.pgbaton.monitor.diagnose.check.ClusterFinding;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Types;

@@ -3,7 +3,7 @@ package io.pgbaton.monitor.history.table;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

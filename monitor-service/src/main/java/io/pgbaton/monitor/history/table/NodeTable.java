@@ -2,7 +2,7 @@ package io.pgbaton.monitor.history.table;
 
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

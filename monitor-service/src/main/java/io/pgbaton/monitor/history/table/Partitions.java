@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.history.table;
 
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.pgbaton.monitor.history.table;
 
-import io.pgbaton.service.jdbc.Sql;
+import io.pgbaton.sql.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,4 +1,4 @@
-package io.pgbaton.service.jdbc;
+package io.pgbaton.sql;
 
 import io.pgbaton.contracts.json.JsonCodec;
 import java.nio.charset.StandardCharsets;
