@@ -8,9 +8,8 @@ declare postgres repository run_mark
 
 readonly results=$repository/target/verify
 
-# The release from which the upgrade scenarios start.
-readonly previous_release=da4a7636
-readonly previous_tree=$repository/target/release-$previous_release
+# The releases from which the packages are upgraded. The fault scenarios start from the first.
+readonly previous_releases=(da4a7636 10a44804)
 
 is_selected() {
     [[ " ${shards[*]} " = *" $1 "* ]]
@@ -92,7 +91,9 @@ train() {
     fi
 }
 
+# Builds the packages of commit $1 in target/release-$1.
 build_previous_release() (
+    previous_release=$1 previous_tree=$repository/target/release-$1
     [ ! -e "$previous_tree/packaged" ] || exit 0
     say "building release $previous_release for the upgrade scenarios ..."
     rm -rf "$previous_tree"
@@ -120,15 +121,20 @@ run_unit_tests() {
 }
 
 run_server_tests() {
-    local name=$1 classes
+    local name=$1 classes commit
     shift
     classes=$(test_classes "@Tag\\(\"$name\"\\)")
     [ ${#options[@]} -gt 0 ] || printf '%s\n' "$classes" >"$results/$name/required"
     sed 's,\.,/,g; s,$,.java,' <<<"$classes" >"$results/$name/included"
     train_caches "$name" || return
-    if [ "$name" = chaos-upgrade ] || [ "$name" = control-upgrade ]; then
-        build_previous_release || return
-        set -- "-Dpgbaton.upgrade.from=$(echo "$previous_tree"/distribution/target/pgbaton-*/)" "$@"
+    if [ "$name" = chaos-upgrade ]; then
+        commit=${previous_releases[0]}
+        build_previous_release "$commit" || return
+        set -- "-Dpgbaton.upgrade.from=$(echo "$repository/target/release-$commit"/distribution/target/pgbaton-*/)" "$@"
+    elif [ "$name" = control-upgrade ]; then
+        for commit in "${previous_releases[@]}"; do
+            build_previous_release "$commit" || return
+        done
     fi
     [ "$name" = features ] || set -- -Dtest.timeout=60m "$@"
     # jar:jar changes nothing here, but lets each module resolve the others without another build.

@@ -1,14 +1,16 @@
 package io.pgbaton.installation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pgbaton.fleet.hosts.HostRequirements;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Takes a fleet through the life of its control hosts, while a client keeps writing. Each test is a shard.
+/// Takes a fleet through the life of its control hosts, while a client keeps writing.
 class ControlHostsTest {
 
     private static final Map<String, String> ADDRESSES = Map.of(
@@ -23,15 +25,34 @@ class ControlHostsTest {
     void fleetOfThePreviousReleaseIsUpgradedAndGrows() throws IOException {
         try (DebianHosts hosts = newHosts()) {
             bootFirstHosts(hosts);
-            ReleaseUpgrade release = new ReleaseUpgrade(hosts);
+            ReleaseUpgrade release = new ReleaseUpgrade(hosts, "da4a7636");
             release.installPreviousRelease();
-            release.upgrade();
+            release.assertFaulty();
+            release.upgrade(List.of("control"));
             release.assertRepaired();
             ControlPlane control = new ControlPlane(hosts);
             control.installOnNewHosts();
             control.grow();
             control.subscribe();
             control.lose("control");
+        }
+    }
+
+    @Test
+    @Tag("control-upgrade")
+    void threeControlHostsAreUpgradedWithTheirPolicies() throws IOException {
+        try (DebianHosts hosts = newHosts()) {
+            bootFirstHosts(hosts);
+            ReleaseUpgrade release = new ReleaseUpgrade(hosts, "10a44804");
+            release.installPreviousRelease();
+            hosts.run("control", "pgbaton cluster policy set orders --preset tolerant");
+            release.growWithPreviousRelease();
+
+            release.upgrade(ControlPlane.HOSTS);
+
+            assertThat(hosts.run("control3", "pgbaton cluster policy show orders"))
+                    .containsPattern("lease\\W+30s");
+            new OrdersCluster(hosts).crashAndRecover("control3");
         }
     }
 

@@ -25,7 +25,7 @@ record ControlPlane(DebianHosts hosts) {
     }
 
     /// Polls slowly, because all hosts share this machine's CPUs with a broker that is catching up.
-    private void awaitRedundancy(String host) {
+    void awaitRedundancy(String host) {
         await().atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofSeconds(15))
                 .untilAsserted(() -> hosts.run(host, "pgbaton control show"));
