@@ -4,7 +4,7 @@
 
   <groupId>io.pgbaton</groupId>
   <artifactId>pgbaton</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>pgbaton</name>
   <description>An event-driven replication manager for fleets of PostgreSQL clusters</description>
