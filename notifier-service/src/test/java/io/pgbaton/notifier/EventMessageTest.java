@@ -54,6 +54,27 @@ class EventMessageTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "FAILOVER_HALTED, ACTION REQUIRED",
+        "FAILOVER_REFUSED, NO FAILOVER",
+        "OPERATION_FAILED, OPERATION FAILED",
+        "REQUEST_REFUSED, request refused",
+        "STANDBY_SWITCHOVER, switchover FAILED",
+        "FAILOVER_PROMOTE, failover FAILED"
+    })
+    void subjectStatesFailureOnce(EventKind kind, String label) {
+        ClusterEvent event = Events.of(kind, "orders", "");
+        ClusterEvent failed = new ClusterEvent(
+                event.id(),
+                event.at(),
+                event.cluster(),
+                event.subject(),
+                new ClusterEvent.Outcome(false, kind.severity(), "details", Map.of()));
+
+        assertThat(EventMessage.of(failed).title()).startsWith("[orders] " + label + ": details");
+    }
+
+    @ParameterizedTest
     @EnumSource
     void everyEventLinksToExistingPage(EventKind kind) {
         RunbookLink runbook = RunbookLink.of(

@@ -49,11 +49,21 @@ public record SubjectLine(String text) {
         String label = event.knownKind()
                 .map(SubjectLine::labelOf)
                 .orElseGet(() -> event.subject().kind().replace('_', ' '));
-        if (!event.outcome().successful()) {
+        if (!event.outcome().successful()
+                && event.knownKind().filter(SubjectLine::isFailure).isEmpty()) {
             return label + " FAILED";
         }
         boolean severe = event.outcome().severity().compareTo(Severity.ERROR) >= 0;
         return severe ? label.toUpperCase(Locale.ROOT) : label;
+    }
+
+    /// Whether the label names a failure, as opposed to an action that can fail.
+    private static boolean isFailure(EventKind kind) {
+        return switch (kind) {
+            case FAILOVER_PROMOTE -> false;
+            case REQUEST_REFUSED, ACCESS_DENIED -> true;
+            default -> kind.severity().compareTo(Severity.ERROR) >= 0;
+        };
     }
 
     private static String labelOf(EventKind kind) {
