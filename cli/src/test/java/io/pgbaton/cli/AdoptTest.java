@@ -65,7 +65,8 @@ class AdoptTest {
                 .isEqualTo("rw-r-----");
         assertThat(run.out())
                 .contains("fine    hot_standby: on", "promote_command: the agent promotes automatically")
-                .contains("Stop repmgrd on every node: n1 (pid 4711)", "Without one, a Kafka outage stops the primary");
+                .contains("Stop repmgrd on every node: n1 (pid 4711)", "Without one, a Kafka outage stops the primary")
+                .contains("--cluster orders --failover-url URL --credentials DIR --token-file FILE");
     }
 
     @Test

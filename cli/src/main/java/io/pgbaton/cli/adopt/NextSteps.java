@@ -15,6 +15,8 @@ final class NextSteps {
             + " | install -Dm644 /dev/stdin /etc/systemd/system/patroni.service.d/10-pgbaton.conf"
             + " && systemctl daemon-reload";
 
+    private static final String FINISH_OPTIONS = " --failover-url URL --credentials DIR --token-file FILE";
+
     private NextSteps() {}
 
     /// Returns the steps that follow writing agent.conf.
@@ -47,7 +49,7 @@ final class NextSteps {
                 + survey.primary().map(Survey.Registered::name).orElse("the primary")
                 + " first: systemctl enable --now pgbaton-agent");
         steps.add("Run once, on any node: pgbaton adopt --finish -f " + place.source() + " --cluster " + place.cluster()
-                + " --failover-url URL");
+                + FINISH_OPTIONS);
         return steps;
     }
 
@@ -83,7 +85,7 @@ final class NextSteps {
                 "On every node: systemctl enable --now pgbaton-agent",
                 "On every node, once its agent logs that it is waiting for health_listen: systemctl disable --now patroni",
                 "Run once, on any node: pgbaton adopt --finish --output "
-                        + node.agent().file() + " --failover-url URL --credentials DIR --token-file FILE");
+                        + node.agent().file() + FINISH_OPTIONS);
     }
 
     static List<String> afterPatroni(String cluster) {
