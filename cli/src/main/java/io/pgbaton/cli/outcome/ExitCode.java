@@ -13,7 +13,7 @@ public enum ExitCode {
     PROMOTION_FAIL(8, "Promotion of the initial primary or of the standby failed"),
     BAD_BASEBACKUP(14, "Clone failed"),
     INTERNAL(15, "Internal error"),
-    SWITCHOVER_FAIL(18, "Switchover refused or failed; the primary is unchanged"),
+    SWITCHOVER_FAIL(18, "Switchover refused, failed or still running; no standby was promoted so far"),
     SWITCHOVER_INCOMPLETE(
             22, "Switchover incomplete: the standby was promoted, but a later step failed or is still running"),
     FOLLOW_FAIL(23, "The standby is not streaming from the requested upstream node"),

@@ -13,14 +13,14 @@ public final class CopyOptions {
             description = "Request an immediate checkpoint, regardless of pg_basebackup_options")
     private boolean fastCheckpoint;
 
-    @Option(names = "--verify-backup", description = "Verify the copy with pg_verifybackup before starting it")
+    @Option(names = "--verify-backup", description = "Verify the copy's checksums before starting it")
     private boolean verify;
 
     @Option(
             names = "--from",
             paramLabel = "TOOL",
             description =
-                    "Tool to clone with: pg_basebackup, pgbackrest, barman or command (default: the backup tool configured in the node's agent.conf, otherwise pg_basebackup)")
+                    "Tool to clone with: pg_basebackup, pgbackrest, barman or command (default: the backup tool or clone_command configured in the node's agent.conf, otherwise pg_basebackup)")
     private @Nullable String from;
 
     @Option(names = "--without-barman", description = "Same as --from pg_basebackup")
