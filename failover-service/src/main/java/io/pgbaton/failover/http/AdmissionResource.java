@@ -6,6 +6,7 @@ import io.pgbaton.authority.ControlAdmissions;
 import io.pgbaton.authority.NodeAdmissions;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
@@ -20,6 +21,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -77,13 +79,20 @@ public class AdmissionResource {
             return JsonResponses.notCaughtUp();
         }
         ClusterId cluster = request.applicant().cluster();
-        ClusterView view = service.thread()
-                .fleet()
-                .flatMap(fleet -> fleet.stateOf(cluster))
-                .map(ClusterState::view)
-                .orElseGet(() -> ClusterView.empty(cluster));
+        Optional<ClusterState> state = service.thread().fleet().flatMap(fleet -> fleet.stateOf(cluster));
+        ClusterView view = state.map(ClusterState::view).orElseGet(() -> ClusterView.empty(cluster));
         return JsonResponses.json(
-                Response.Status.OK, new NodeAdmissions(directory, InstantSource.system()).admit(request, view));
+                Response.Status.OK,
+                new NodeAdmissions(directory, InstantSource.system())
+                        .admit(request, view, state.flatMap(AdmissionResource::primaryVersion)));
+    }
+
+    private static Optional<PostgresVersion> primaryVersion(ClusterState state) {
+        return state.view()
+                .primary()
+                .flatMap(primary -> state.evidence().of(primary).described())
+                .map(profile -> profile.software().postgres())
+                .map(PostgresVersion::ofNumber);
     }
 
     /// A server error makes the client try the next control host.

@@ -4,6 +4,7 @@ import io.pgbaton.contracts.EventKind;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.text.PrintableText;
 import io.pgbaton.credentials.AccessRole;
 import io.pgbaton.credentials.CredentialsException;
@@ -29,16 +30,18 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
     /// Throws a [CredentialsException] with the reason for a refusal.
     ///
     /// @param view the cluster's current view
-    public NodeAdmission admit(AdmissionRequest request, ClusterView view) {
+    /// @param primaryVersion the version that the cluster's primary has reported
+    public NodeAdmission admit(AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
         // A caller without a token must not occupy the lock.
         tokens().require(request.id(), request.secret());
-        return CertificateAuthority.withRevocationLock(directory, () -> admitLocked(request, view));
+        return CertificateAuthority.withRevocationLock(directory, () -> admitLocked(request, view, primaryVersion));
     }
 
-    private NodeAdmission admitLocked(AdmissionRequest request, ClusterView view) {
+    private NodeAdmission admitLocked(
+            AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
         SharedJoinTokens.Stored token = tokens().require(request.id(), request.secret());
         AdmissionRequest.Applicant applicant = request.applicant();
-        ClusterRoster roster = rosterFor(request, view);
+        ClusterRoster roster = rosterFor(request, view, primaryVersion);
         String nonce = JoinSecrets.hash(applicant.nonce());
         Optional<ClusterRoster.Seat> known = roster.seats().stream()
                 .filter(seat -> seat.nonce().equals(nonce) && seat.host().equals(applicant.host()))
@@ -81,7 +84,8 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
     }
 
     /// Starts a new roster if the cluster has neither hosts nor a primary.
-    private ClusterRoster rosterFor(AdmissionRequest request, ClusterView view) {
+    private ClusterRoster rosterFor(
+            AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
         require(!view.cluster().equals(ClusterId.FLEET), "the cluster name " + ClusterId.FLEET + " is reserved");
         Optional<ClusterRoster> stored =
                 ClusterRoster.file(directory, view.cluster()).read();
@@ -93,6 +97,7 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
                         + " was set up manually: add nodes as described in docs/operations/nodes.md");
         return stored.filter(
                         roster -> !roster.seats().isEmpty() || view.primary().isPresent())
+                .map(roster -> primaryVersion.map(roster::upgradedTo).orElse(roster))
                 .orElseGet(() -> new ClusterRoster(
                         request.id(),
                         request.applicant().layout(),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ class NodeAdmissionsTest {
     private TestCa fleet;
     private NodeAdmissions admissions;
     private SharedJoinTokens tokens;
+    private Optional<PostgresVersion> primaryVersion = Optional.empty();
 
     @BeforeEach
     void createCa(@TempDir Path directory) throws Exception {
@@ -55,7 +58,8 @@ class NodeAdmissionsTest {
                         token.secret(),
                         new AdmissionRequest.Applicant(TestCa.ORDERS, host, layout, "nonce of " + host, null),
                         dryRun),
-                ClusterView.empty(TestCa.ORDERS));
+                ClusterView.empty(TestCa.ORDERS),
+                primaryVersion);
     }
 
     @Test
@@ -101,6 +105,24 @@ class NodeAdmissionsTest {
         assertThatThrownBy(() -> admit(token, "db2", "PostgreSQL 16", false))
                 .hasMessageContaining("uses PostgreSQL 15");
         assertThat(admit(token, "db2").first()).isFalse();
+    }
+
+    @Test
+    void layoutFollowsAMajorUpgradeAndItsRollback() {
+        String debian = "PostgreSQL %d on port 15432 with /etc/postgresql/%1$d/main/postgresql.conf and /data/pg%1$d";
+        JoinToken token = token(null, 4);
+        admit(token, "db1", debian.formatted(15), false);
+
+        primaryVersion = Optional.of(new PostgresVersion(18));
+        assertThatThrownBy(() -> admit(token, "db2", debian.formatted(15), false))
+                .hasMessageContaining("uses " + debian.formatted(18));
+        assertThat(admit(token, "db2", debian.formatted(18), false).node()).isEqualTo(new NodeId(2));
+
+        primaryVersion = Optional.empty();
+        assertThat(admit(token, "db3", debian.formatted(18), false).node()).isEqualTo(new NodeId(3));
+
+        primaryVersion = Optional.of(new PostgresVersion(15));
+        assertThat(admit(token, "db4", debian.formatted(15), false).node()).isEqualTo(new NodeId(4));
     }
 
     @Test
@@ -158,7 +180,8 @@ class NodeAdmissionsTest {
                         token.secret(),
                         new AdmissionRequest.Applicant(TestCa.ORDERS, "db1", "", "", List.of("orders")),
                         false),
-                ClusterView.empty(TestCa.ORDERS));
+                ClusterView.empty(TestCa.ORDERS),
+                primaryVersion);
         assertThatThrownBy(() -> withAlias.apply(token(null, 1, "*"))).hasMessageContaining("--hosts db1,orders");
         assertThat(withAlias.apply(token(null, 1, "db1", "orders")).first()).isTrue();
         assertThat(new JoinTokens(admissions.directory(), fleet)
