@@ -6,6 +6,7 @@ import io.pgbaton.cli.host.LocalInstallation;
 import io.pgbaton.cli.session.AgentConf;
 import io.pgbaton.contracts.id.ExternalFilesQuery;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,13 +18,19 @@ public record HostIntegration(ServerLayout server) {
     public static Optional<HostIntegration> ofThisHost() {
         return JoiningNode.STORED
                 .read()
-                .map(JoiningNode::server)
-                // After a major upgrade, the stored paths are those of the old server.
-                .filter(server -> Files.exists(JoiningNode.AGENT_CONF)
-                        && AgentConf.read(JoiningNode.AGENT_CONF)
-                                .setting("data_directory")
-                                .equals(Optional.of(server.dataDirectory())))
+                .filter(_ -> Files.exists(JoiningNode.AGENT_CONF))
+                .flatMap(node -> current(node.server(), AgentConf.read(JoiningNode.AGENT_CONF)))
                 .map(HostIntegration::new);
+    }
+
+    /// A major upgrade changes the paths in `agent.conf`, but not those that `join` has stored.
+    private static Optional<ServerLayout> current(ServerLayout joined, AgentConf conf) {
+        String bindir = conf.setting("pg_bindir").orElse(joined.postgres().bindir());
+        return conf.setting("data_directory")
+                .map(data -> data.equals(joined.dataDirectory())
+                                && bindir.equals(joined.postgres().bindir())
+                        ? joined
+                        : ServerLayout.find(Path.of(data), Path.of(bindir)));
     }
 
     void repair() {
