@@ -23,8 +23,9 @@ record OrdersCluster(DebianHosts hosts) {
         }
         hosts.run("db2", """
                 touch acknowledged failed
-                echo 'while sleep 0.5; do
-                    /usr/lib/postgresql/*/bin/psql "host=db1,db2 user=app password=app dbname=postgres target_session_attrs=read-write" \\
+                echo 'psql=$(echo /usr/lib/postgresql/*/bin/psql)
+                while sleep 0.5; do
+                    $psql "host=db1,db2 user=app password=app dbname=postgres target_session_attrs=read-write" \\
                         -XAtqc "INSERT INTO writes DEFAULT VALUES RETURNING id" >>/root/acknowledged 2>>/root/failed
                 done' >writer
                 systemd-run --unit writer sh /root/writer

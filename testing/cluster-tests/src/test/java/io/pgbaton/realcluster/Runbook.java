@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// A page of docs/operations whose `bash` blocks can be run as they are written.
-record Runbook(String text) {
+public record Runbook(String text) {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```bash\\n(.*?)^ *```$");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^([A-Z_]+)=");
 
-    static Runbook read(String page) throws IOException {
+    public static Runbook read(String page) throws IOException {
         return new Runbook(Files.readString(Path.of("../..", "docs", "operations", page)));
     }
 
@@ -30,7 +30,7 @@ record Runbook(String text) {
                 .toList();
     }
 
-    private static List<RunbookHost> hostsOf(String block, List<RunbookHost> nodes) {
+    public static <T> List<T> hostsOf(String block, List<T> nodes) {
         String first = block.lines().findFirst().orElseThrow();
         return switch (first) {
             case "# On the primary", "# On the staging host" -> nodes.subList(0, 1);
@@ -53,7 +53,7 @@ record Runbook(String text) {
         return values;
     }
 
-    private List<String> blocks(String heading) {
+    public List<String> blocks(String heading) {
         String marker = "\n## " + heading + "\n";
         assertThat(text).contains(marker);
         String section = text.substring(text.indexOf(marker) + marker.length()).split("\n## ", -1)[0];
