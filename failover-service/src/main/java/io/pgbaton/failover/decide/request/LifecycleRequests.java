@@ -224,6 +224,7 @@ record LifecycleRequests(Situation situation) {
                 .orElse(
                         Feasibility.possible(
                                 "unregister all nodes and remove the cluster from the fleet",
+                                "delete its labels, node tags and upstream choices",
                                 "keep its data directories, events and history",
                                 "keep its managed parameters, client access, policy and sites for a registration of the same data"));
     }
