@@ -176,7 +176,8 @@ final class NodeSetup {
                 () -> SetupPlan.retry("pgbaton-agent", () -> {
                     if (!client.failover().hasPrimary(node.cluster())) {
                         throw CommandFailed.badConfig(
-                                "the first host has not finished joining: finish it there, or follow the rollback in docs/installation/packages.md");
+                                "cluster " + node.cluster()
+                                        + " has no primary: finish `pgbaton join` on its first host, or, if that host or the cluster was removed, follow the rollback in docs/installation/packages.md");
                     }
                 }));
         if (server.exists() && !plan.isDone("stop") && !plan.isDone("empty")) {
