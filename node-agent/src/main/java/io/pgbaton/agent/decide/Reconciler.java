@@ -184,6 +184,10 @@ public final class Reconciler {
         if (promote.isPresent() && view.term().isAbove(state.term())) {
             return new Move.Promote(promote.get());
         }
+        // The command follows its view in the log. A term that is adopted without a lease would be fenced (rule C4).
+        if (view.phase() instanceof Phase.Promoting && !situation.lease().isValid()) {
+            return new Move.Stay("the server is writable; waiting for the command to acquire its first lease");
+        }
         return adoptIfBehind()
                 .or(services::pendingServiceAction)
                 .orElse(new Move.Stay("primary in term " + view.term()));

@@ -166,6 +166,15 @@ class FenceRulesTest {
                         new Term(5), Move.ShutdownMode.AT_ONCE, "the server is writable without a lease"));
     }
 
+    /// The view and the promote command are separate records, and the agent can decide between them.
+    @Test
+    void c4WritableServerEntersItsFirstTermOnlyThroughThePromotion() {
+        Situations registered = Situations.atTerm(0).promoting(1, 2).serverIs(ServerState.RUNNING, Role.PRIMARY);
+
+        assertThat(registered.next()).isInstanceOf(Move.Stay.class);
+        assertThat(registered.promoteMe(1).next()).isInstanceOf(Move.Promote.class);
+    }
+
     @Test
     void l3FenceForMissingLeaseKeepsPendingPromotionPossible() {
         assertThat(Situations.atTerm(5)
