@@ -135,6 +135,12 @@ public final class Invariants implements SimulatedPostgres.Listener, AgentEnviro
         manualPromotions.put(node, incarnation);
     }
 
+    /// Records that a server is the primary before pgbaton manages it.
+    public void startsAsPrimary(NodeId node) {
+        losses.registered(node, hostOf(node).server().files().wal);
+        lastWriter = Optional.of(node);
+    }
+
     /// Records that an administrator has changed the synchronous mode.
     public void synchronousModeChanged(SynchronousRules.Mode mode) {
         strict &= mode == SynchronousRules.Mode.STRICT;

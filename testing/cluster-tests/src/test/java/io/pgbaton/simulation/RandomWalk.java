@@ -5,6 +5,7 @@ import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.SynchronousRules;
+import io.pgbaton.simulation.faults.Adoption;
 import io.pgbaton.simulation.faults.AwaitedWindow;
 import io.pgbaton.simulation.faults.BusyDatabase;
 import io.pgbaton.simulation.faults.ClusterFeatures;
@@ -79,7 +80,11 @@ public final class RandomWalk {
         Faults faults = new Faults(cluster, enabled);
         String wrong = "";
         try {
-            cluster.begin();
+            if (drill.isEmpty() && seed % 13 == 0) {
+                new Adoption(cluster).run();
+            } else {
+                cluster.begin();
+            }
             if (drill.isEmpty() && seed % 3 == 0) {
                 cluster.addWitness();
             }

@@ -90,12 +90,23 @@ public final class SimulatedCluster {
     }
 
     public void begin() {
-        IntStream.rangeClosed(1, settings.standbys() + 1)
+        createHosts();
+        register(new Request.RegisterPrimary(new NodeId(1)));
+    }
+
+    /// Creates the hosts, without starting anything on them.
+    public List<SimulatedHost> createHosts() {
+        return IntStream.rangeClosed(1, settings.standbys() + 1)
                 .mapToObj(NodeId::new)
                 .map(world::host)
-                .forEach(SimulatedHost::boot);
+                .toList();
+    }
+
+    /// Starts the agents and the services, and runs until `registration` has made the cluster healthy.
+    public void register(Request.Wish registration) {
+        hosts().forEach(SimulatedHost::boot);
         group.start();
-        submit(new Request.RegisterPrimary(new NodeId(1)));
+        submit(registration);
         runUntil(cluster -> cluster.isHealthy(), START_TIMEOUT);
         if (awaitsFirstStandbys()
                 && settings.standbys()

@@ -75,12 +75,13 @@ public final class SimulatedGuard {
     private void enforce() {
         LeaseRecord lease = disk.lease;
         if (lease == null) {
-            if (server.isOutOfRecovery()) {
+            if (disk.armed && server.isOutOfRecovery()) {
                 server.kill();
                 server.files().signal = true;
             }
             return;
         }
+        disk.armed = true;
         long now = (program.clock().nanos() + MILLION - 1) / MILLION;
         if (now >= disk.withRenewals(lease).until() - lease.killBefore()) {
             Term term = lease.term();

@@ -186,6 +186,8 @@ public enum Mutation {
     CONSENT_NOT_BINDING,
     /// C3: the failover service assumes that the primary of an attached cluster has a lease at once.
     ATTACH_ASSUMED,
+    /// C4: the agent of a writable server enters its first term through the view, before the promote command.
+    FIRST_TERM_WITHOUT_LEASE,
     /// P7: no defect reaches the failover service.
     FITNESS_IGNORED,
     /// P7: an agent responds to an inspection request with its last periodic result.

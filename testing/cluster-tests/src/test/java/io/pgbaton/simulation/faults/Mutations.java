@@ -468,6 +468,11 @@ public final class Mutations {
                 && move instanceof Move.Follow(NodeId upstream)
                 && upstream.equals(current.node());
         ClusterView view = situation.log().view();
-        return trusted ? new Move.Adopt(view.term(), view.version()) : move;
+        boolean early = has(Mutation.FIRST_TERM_WITHOUT_LEASE)
+                && move instanceof Move.Stay
+                && situation.server().role() == Role.PRIMARY
+                && situation.log().isSelfPrimary()
+                && situation.state().term().equals(Term.NONE);
+        return trusted || early ? new Move.Adopt(view.term(), view.version()) : move;
     }
 }

@@ -21,6 +21,7 @@ public final class TopicReader<R> {
     private int position;
     private int fetchNumber;
     private int generation = -1;
+    private int batchSize = BATCH_SIZE;
 
     /// `arrived` is run when there is something to [#poll].
     public TopicReader(KafkaLink link, SimulatedTopic<R> topic, int from, Runnable arrived) {
@@ -32,13 +33,17 @@ public final class TopicReader<R> {
         this.position = from;
     }
 
+    public void fetchSingleRecords() {
+        batchSize = 1;
+    }
+
     public void start() {
         fetch();
     }
 
     private void fetch() {
         int number = ++fetchNumber;
-        link.fetch(topic, fetchedTo, BATCH_SIZE, batch -> onBatch(number, batch));
+        link.fetch(topic, fetchedTo, batchSize, batch -> onBatch(number, batch));
         link.program().after(RETRY_NANOS, () -> retry(number));
     }
 

@@ -53,6 +53,8 @@ public final class NodeDisk {
     public RepairAttempts tried = RepairAttempts.NOTHING;
     /// Whether `pg_rewind` finds nothing to do and exits successfully.
     public boolean noOpRewind;
+    /// The file `armed`. Without it, the guard leaves a server running that was writable before its first lease.
+    public boolean armed = true;
     /// The file `fenced`, which the guard writes.
     public Term fenced = Term.NONE;
     /// The number of boots of the host, used as the boot ID.
@@ -88,6 +90,9 @@ public final class NodeDisk {
 
     /// Whether the agent is of a release without the rules L11 to L13, T1, F13 and C3.
     public boolean earlierRelease;
+
+    /// Whether decisions arrive one at a time, so that the agent can act between a view and its commands.
+    public boolean readsSingleDecisions;
 
     public NodeDisk(NodeProfile configured) {
         this.configured = configured;

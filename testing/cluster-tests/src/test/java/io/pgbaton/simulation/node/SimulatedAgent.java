@@ -176,6 +176,9 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
         KafkaLink link = env.host().link();
         Reading reading = new Reading(current, end);
         reading.reader = new TopicReader<>(link, link.kafka().decisions(), 0, reading::onRecords);
+        if (env.host().disk().readsSingleDecisions) {
+            reading.reader.fetchSingleRecords();
+        }
         reading.reader.start();
         reading.onRecords();
     }
