@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One cluster and its environment, determined by a seed. Time advances only in the `run...` methods, and the
 /// invariants are checked after every event.
@@ -90,21 +91,19 @@ public final class SimulatedCluster {
     }
 
     public void begin() {
-        createHosts();
+        createHosts().forEach(SimulatedHost::boot);
         register(new Request.RegisterPrimary(new NodeId(1)));
     }
 
     /// Creates the hosts, without starting anything on them.
-    public List<SimulatedHost> createHosts() {
+    public Stream<SimulatedHost> createHosts() {
         return IntStream.rangeClosed(1, settings.standbys() + 1)
                 .mapToObj(NodeId::new)
-                .map(world::host)
-                .toList();
+                .map(world::host);
     }
 
-    /// Starts the agents and the services, and runs until `registration` has made the cluster healthy.
+    /// Starts the services, and runs until `registration` has made the cluster healthy.
     public void register(Request.Wish registration) {
-        hosts().forEach(SimulatedHost::boot);
         group.start();
         submit(registration);
         runUntil(cluster -> cluster.isHealthy(), START_TIMEOUT);
@@ -212,11 +211,11 @@ public final class SimulatedCluster {
         });
     }
 
-    public java.util.stream.Stream<String> addresses() {
-        return java.util.stream.Stream.concat(
-                java.util.stream.Stream.of(SimulatedKafka.ADDRESS),
-                java.util.stream.Stream.concat(
-                        java.util.stream.Stream.concat(world.hosts.keySet().stream(), world.witnesses.keySet().stream())
+    public Stream<String> addresses() {
+        return Stream.concat(
+                Stream.of(SimulatedKafka.ADDRESS),
+                Stream.concat(
+                        Stream.concat(world.hosts.keySet().stream(), world.witnesses.keySet().stream())
                                 .map(world::address),
                         group.members().stream().map(SimulatedService::name)));
     }

@@ -28,11 +28,12 @@ public final class Adoption {
     }
 
     public void run() {
-        List<SimulatedHost> hosts = cluster.createHosts();
+        List<SimulatedHost> hosts = cluster.createHosts().toList();
         SimulatedHost primary = hosts.getFirst();
         startServers(primary, hosts.subList(1, hosts.size()));
         int incarnation = primary.server().program().incarnation();
         hosts.forEach(host -> host.disk().readsSingleDecisions = true);
+        hosts.forEach(SimulatedHost::boot);
         Map<String, String> policy = Map.of("synchronous_mode", mode.name().toLowerCase(Locale.ROOT));
         cluster.register(
                 cluster.chance().percent(50)
