@@ -9,6 +9,7 @@ import io.pgbaton.contracts.report.AgentReport;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.failover.decide.candidate.FreezeAnswers;
 import io.pgbaton.failover.decide.election.ElectionCommands;
+import io.pgbaton.failover.decide.membership.Impersonations;
 import io.pgbaton.failover.decide.membership.Membership;
 import io.pgbaton.failover.decide.membership.StandbyHealthEvents;
 import io.pgbaton.failover.decide.membership.SynchronousSet;
@@ -220,6 +221,9 @@ public final class WhileSteady {
         }
         if (!draft.hasChange()) {
             Membership.update(situation, draft);
+        }
+        if (!draft.hasChange()) {
+            new Impersonations(situation).update(draft);
         }
         if (!draft.hasChange()) {
             new SynchronousSet(situation, draft).update(TaskPlan.nextPrimary(situation));

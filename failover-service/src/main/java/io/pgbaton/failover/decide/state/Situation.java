@@ -90,11 +90,20 @@ public record Situation(
                 .isPresent();
     }
 
-    /// Whether the primary last reported another replication client with the name of `node` (rule E2).
+    /// Whether another replication client of the primary has used the name of `node` (rule E2).
     public boolean isImpersonated(NodeId node) {
-        return view().primary().flatMap(primary -> of(primary).fitness()).stream()
-                .flatMap(fitness -> fitness.defects().stream())
-                .anyMatch(defect -> defect.check().equals(Defect.FOREIGN_SENDER) && node.equals(defect.peer()));
+        return view().policy().impersonated().contains(node)
+                || reportedImpersonations().orElse(List.of()).contains(node);
+    }
+
+    /// The members that are impersonated according to the primary's last inspection, if this service has read one.
+    public Optional<List<NodeId>> reportedImpersonations() {
+        return view().primary()
+                .flatMap(primary -> of(primary).fitness())
+                .map(fitness -> fitness.defects().stream()
+                        .filter(defect -> defect.check().equals(Defect.FOREIGN_SENDER))
+                        .flatMap(defect -> Stream.ofNullable(defect.peer()))
+                        .toList());
     }
 
     /// Whether an operator has stopped or unregistered `node`.

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The state, other than the phase, that constrains decisions about a cluster. It is stored in the view, so it
 /// survives restarts and is the same for every consumer of the decision log.
+///
+/// @param impersonated the members whose name another replication client has used on the primary (rule E2)
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ClusterPolicy(
         @Nullable Pause pause,
@@ -27,7 +29,8 @@ public record ClusterPolicy(
         @Nullable ManagedState managed,
         @Nullable PolicyDefaults defaults,
         @Nullable Provisional provisional,
-        @Nullable Detached detached) {
+        @Nullable Detached detached,
+        List<NodeId> impersonated) {
 
     public static final ClusterPolicy NONE = new ClusterPolicy(null, null, null, null);
 
@@ -36,6 +39,20 @@ public record ClusterPolicy(
         orders = StandingOrders.NONE.equals(orders) ? null : orders;
         lease = Lease.NONE.equals(lease) ? null : lease;
         managed = ManagedState.NONE.equals(managed) ? null : managed;
+        impersonated = impersonated == null ? List.of() : List.copyOf(impersonated);
+    }
+
+    public ClusterPolicy(
+            @Nullable Pause pause,
+            @Nullable Synchronous synchronous,
+            @Nullable LastFailover lastFailover,
+            @Nullable StandingOrders orders,
+            @Nullable Lease lease,
+            @Nullable ManagedState managed,
+            @Nullable PolicyDefaults defaults,
+            @Nullable Provisional provisional,
+            @Nullable Detached detached) {
+        this(pause, synchronous, lastFailover, orders, lease, managed, defaults, provisional, detached, List.of());
     }
 
     public ClusterPolicy(
@@ -183,43 +200,69 @@ public record ClusterPolicy(
 
     public ClusterPolicy with(@Nullable Pause other) {
         return new ClusterPolicy(
-                other, synchronous, lastFailover, orders, lease, managed, defaults, provisional, detached);
+                other,
+                synchronous,
+                lastFailover,
+                orders,
+                lease,
+                managed,
+                defaults,
+                provisional,
+                detached,
+                impersonated);
     }
 
     public ClusterPolicy with(@Nullable Synchronous other) {
-        return new ClusterPolicy(pause, other, lastFailover, orders, lease, managed, defaults, provisional, detached);
+        return new ClusterPolicy(
+                pause, other, lastFailover, orders, lease, managed, defaults, provisional, detached, impersonated);
     }
 
     public ClusterPolicy with(LastFailover other) {
-        return new ClusterPolicy(pause, synchronous, other, orders, lease, managed, defaults, provisional, detached);
+        return new ClusterPolicy(
+                pause, synchronous, other, orders, lease, managed, defaults, provisional, detached, impersonated);
     }
 
     public ClusterPolicy with(StandingOrders other) {
         return new ClusterPolicy(
-                pause, synchronous, lastFailover, other, lease, managed, defaults, provisional, detached);
+                pause, synchronous, lastFailover, other, lease, managed, defaults, provisional, detached, impersonated);
     }
 
     public ClusterPolicy with(Lease other) {
         return new ClusterPolicy(
-                pause, synchronous, lastFailover, orders, other, managed, defaults, provisional, detached);
+                pause,
+                synchronous,
+                lastFailover,
+                orders,
+                other,
+                managed,
+                defaults,
+                provisional,
+                detached,
+                impersonated);
     }
 
     public ClusterPolicy with(ManagedState other) {
         return new ClusterPolicy(
-                pause, synchronous, lastFailover, orders, lease, other, defaults, provisional, detached);
+                pause, synchronous, lastFailover, orders, lease, other, defaults, provisional, detached, impersonated);
     }
 
     public ClusterPolicy with(PolicyDefaults other) {
         return new ClusterPolicy(
-                pause, synchronous, lastFailover, orders, lease, managed, other, provisional, detached);
+                pause, synchronous, lastFailover, orders, lease, managed, other, provisional, detached, impersonated);
     }
 
     public ClusterPolicy withProvisional(@Nullable Provisional other) {
-        return new ClusterPolicy(pause, synchronous, lastFailover, orders, lease, managed, defaults, other, detached);
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, lease, managed, defaults, other, detached, impersonated);
     }
 
     public ClusterPolicy withDetached(@Nullable Detached other) {
         return new ClusterPolicy(
-                pause, synchronous, lastFailover, orders, lease, managed, defaults, provisional, other);
+                pause, synchronous, lastFailover, orders, lease, managed, defaults, provisional, other, impersonated);
+    }
+
+    public ClusterPolicy withImpersonated(List<NodeId> other) {
+        return new ClusterPolicy(
+                pause, synchronous, lastFailover, orders, lease, managed, defaults, provisional, detached, other);
     }
 }

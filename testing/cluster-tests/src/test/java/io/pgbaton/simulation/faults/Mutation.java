@@ -212,6 +212,8 @@ public enum Mutation {
     OUTSIDER_USES_NODE_NAME,
     /// E2: the primary's agent does not report a replication client with the name of a member.
     FOREIGN_SENDER_IGNORED,
+    /// E2: an election knows about such a client only from the primary's last report.
+    FOREIGN_SENDER_NOT_STORED,
     /// E1, T2: an emergency promotion does not compare the WAL of the reachable servers.
     EMERGENCY_IGNORES_WAL,
     /// T3: the service does not wait for an offer when a heartbeat shows a later term.

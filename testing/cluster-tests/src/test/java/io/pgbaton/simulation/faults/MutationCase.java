@@ -114,6 +114,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.REPLACEMENT_NOT_REPORTED), Optional.of(Drill.CONFIRMER_RESTORED), 10),
             new MutationCase(Set.of(Mutation.OUTSIDER_USES_NODE_NAME), Optional.empty(), 300),
             new MutationCase(Set.of(Mutation.FOREIGN_SENDER_IGNORED), Optional.empty(), 300),
+            new MutationCase(Set.of(Mutation.FOREIGN_SENDER_NOT_STORED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.EMERGENCY_IGNORES_WAL), Optional.empty(), 300),
             new MutationCase(Set.of(Mutation.OFFER_NOT_AWAITED), Optional.empty(), 300),
             new MutationCase(Set.of(Mutation.FAILED_CANDIDATE_IGNORED), Optional.empty(), 150),

@@ -218,6 +218,13 @@ public final class Mutations {
                             ""),
                     at);
         }
+        if (has(Mutation.FOREIGN_SENDER_NOT_STORED)
+                && inbound instanceof Inbound.DecisionIn(int partition, Decision.ViewChanged changed, var at)
+                && !(changed.view().phase() instanceof Phase.Steady)) {
+            ClusterView read = changed.view().with(changed.view().policy().withImpersonated(List.of()));
+            return new Inbound.DecisionIn(
+                    partition, new Decision.ViewChanged(read, changed.basedOn(), changed.reason(), ""), at);
+        }
         if (has(Mutation.STOP_ASSUMED) && inbound instanceof Inbound.RequestIn(int partition, Request request)) {
             return new Inbound.RequestIn(partition, confirmed(request));
         }

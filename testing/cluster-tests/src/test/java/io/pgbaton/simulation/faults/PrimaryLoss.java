@@ -159,6 +159,11 @@ public final class PrimaryLoss {
             cluster.reaches(_ -> writer().isPresent(), Duration.ofSeconds(30));
             cluster.submit(new Request.Resume());
         }
+        if (impersonated.isPresent() && !standbyRestored && writer().isEmpty()) {
+            // the new owner finds no report of a lost primary among the last 20 s of heartbeats
+            runFor(21_000, 25_000);
+            cluster.services().restartAll();
+        }
         if (!cluster.reaches(_ -> writer().isPresent(), BOUND) && possible) {
             throw new Violation("E3: a safe candidate is reachable, but there is no primary: " + cluster.condition());
         }
