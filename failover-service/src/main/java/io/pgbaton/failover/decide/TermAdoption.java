@@ -95,10 +95,12 @@ record TermAdoption(Situation situation, DecisionBuilder draft) {
                         terms.witnesses(),
                         terms.standalone() || offered.policy().leaseTerms().standalone(),
                         terms.acknowledged()));
+        // After an emergency promotion, no commit that the former primary acknowledged needs a proof (rule T2).
         draft.setPolicy(
                 forcedBy.isPresent()
                         ? policy.with(offered.policy().synchronous())
                                 .with(offered.policy().leaseTerms())
+                                .withImpersonated(List.of())
                         : policy);
         List<ClusterView.Member> members = view.members().stream()
                 .map(member -> forcedBy.isPresent()
