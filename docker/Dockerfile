@@ -14,11 +14,12 @@ RUN apt-get update \
 ENV LANG=C.UTF-8 PATH=/opt/pgbaton/bin:$PATH
 
 FROM java AS source
-RUN apt-get update && apt-get install -y --no-install-recommends maven
+# Without unzip, the Maven wrapper downloads the tar.gz archive, which does not match the pinned checksum.
+RUN apt-get update && apt-get install -y --no-install-recommends unzip
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 rm -rf distribution/target \
-    && mvn -q -B -Dquick -DskipTests -pl distribution -am package \
+    && ./mvnw -q -B -Dquick -DskipTests -pl distribution -am package \
     && mv distribution/target/pgbaton-*/ /distribution
 
 FROM java AS built

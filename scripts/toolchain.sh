@@ -6,7 +6,7 @@
 : "${repository:?}"
 readonly oldest_java=25
 readonly oldest_postgres=13
-readonly oldest_maven=3.8.6
+readonly oldest_maven=3.10.0
 
 refuse() {
     printf 'error: %s\n' "$1" >&2
@@ -140,13 +140,12 @@ find_maven() {
             return
         fi
     fi
-    if [ -x "$repository/mvnw" ]; then
-        maven=("$repository/mvnw")
-    elif can_install && install_packages maven; then
-        return
-    else
-        refuse "Maven $oldest_maven or later is required: install the package maven"
-    fi
+    # Without unzip, the wrapper downloads the tar.gz archive, which does not match the pinned checksum.
+    want_package unzip unzip
+    command -v unzip >/dev/null ||
+        refuse "Maven $oldest_maven or later not found in PATH, and ./mvnw needs unzip to install it: install the\
+ package unzip"
+    maven=("$repository/mvnw")
 }
 
 # Whether anything that goes into the build is newer than its stamp.
