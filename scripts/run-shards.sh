@@ -58,6 +58,7 @@ find_test_programs() {
     want_package locale-gen locales
     want_gnupg
     want_package cc gcc libc6-dev
+    ! is_selected monitor || find_npm
     ! is_selected notifier || find_python_kafka
     ! is_selected patroni || find_patroni
     ! is_selected patroni || find_routers

@@ -7,6 +7,7 @@
 readonly oldest_java=25
 readonly oldest_postgres=13
 readonly oldest_maven=3.10.0
+readonly oldest_node=26
 
 refuse() {
     printf 'error: %s\n' "$1" >&2
@@ -123,11 +124,26 @@ find_postgres() {
  /usr/lib/postgresql/*/bin: install the package postgresql"
 }
 
-# For the linter of the API's description.
+has_node() {
+    [[ $(node --version 2>/dev/null) =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge "$oldest_node" ] &&
+        command -v npm >/dev/null
+}
+
+# Finds or installs Node.js and npm for the linters. Debian's packages are too old. Requires postgres-versions.sh.
 find_npm() {
-    command -v npm >/dev/null 2>&1 && return
-    can_install && install_packages npm && return
-    refuse "npm is required: install the package npm"
+    local node_home
+    has_node && return
+    node_home=$(conda_home "nodejs-$oldest_node")
+    # Only node and npm are added to PATH, so that the environment's openssl does not replace the system's.
+    PATH=$node_home/path:$PATH
+    if ! has_node && command -v micromamba >/dev/null; then
+        say "installing Node.js $oldest_node from conda-forge into $node_home ..."
+        micromamba create -y -q -p "$node_home" --override-channels -c conda-forge "nodejs=$oldest_node" </dev/null &&
+            mkdir -p "$node_home/path" && ln -sf ../bin/node ../bin/npm "$node_home/path" || true
+        hash -r
+    fi
+    has_node || refuse "Node.js $oldest_node or later with npm not found in PATH: install it from https://nodejs.org,\
+ or install micromamba so that this script can install it from conda-forge"
 }
 
 # Sets the array `maven`.

@@ -53,6 +53,10 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      # Runs the JavaScript linters and installs the OpenAPI linter.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '26'
       # Provides the PostgreSQL versions that Ubuntu does not package.
       - uses: mamba-org/setup-micromamba@v2
         with:
