@@ -25,7 +25,7 @@ jobs:
     outputs:
       shards: ${{ steps.list.outputs.shards }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - id: list
         env:
           ALL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
@@ -43,12 +43,12 @@ jobs:
       matrix:
         shard: ${{ fromJSON(needs.plan.outputs.shards) }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The upgrade scenarios build the previous release.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -58,7 +58,7 @@ jobs:
         with:
           node-version: '26'
       # Provides the PostgreSQL versions that Ubuntu does not package.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       # Root installs the packages and creates the network namespaces. The servers run as another user.
@@ -72,7 +72,7 @@ jobs:
       - name: Make the logs readable
         if: failure()
         run: sudo chown -R "$USER" target/verify
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: ${{ matrix.shard }}
@@ -84,8 +84,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
