@@ -511,7 +511,7 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.6,)</version>
+                      <version>[3.10.0,)</version>
                     </requireMavenVersion>
                     <requireJavaVersion>
                       <version>[25,)</version>
