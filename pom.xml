@@ -81,22 +81,22 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
-    <surefire-plugin.version>3.6.1</surefire-plugin.version>
-    <enforcer-plugin.version>3.7.0</enforcer-plugin.version>
+    <surefire-plugin.version>3.7.0</surefire-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <assembly-plugin.version>3.8.0</assembly-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <install-plugin.version>3.1.4</install-plugin.version>
-    <deploy-plugin.version>3.1.4</deploy-plugin.version>
-    <site-plugin.version>3.21.0</site-plugin.version>
-    <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
-    <git-commit-id-plugin.version>9.2.0</git-commit-id-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <install-plugin.version>3.2.0</install-plugin.version>
+    <deploy-plugin.version>3.2.0</deploy-plugin.version>
+    <site-plugin.version>3.22.0</site-plugin.version>
+    <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
+    <git-commit-id-plugin.version>10.1.1</git-commit-id-plugin.version>
     <jdeb-plugin.version>1.15</jdeb-plugin.version>
     <rpm-plugin.version>1.13.0</rpm-plugin.version>
-    <spotless-plugin.version>3.11.0</spotless-plugin.version>
+    <spotless-plugin.version>3.12.0</spotless-plugin.version>
   </properties>
 
   <dependencyManagement>
