@@ -87,7 +87,7 @@ services:
         condition: service_healthy
 
   kafka:
-    image: apache/kafka:4.1.2
+    image: apache/kafka:4.4.0
     restart: unless-stopped
     depends_on:
       credentials:

@@ -56,9 +56,14 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <quarkus.version>3.34.1</quarkus.version>
     <!-- Newer than the versions in the Quarkus BOM, which have known vulnerabilities. -->
-    <kafka.version>4.1.2</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <postgresql.version>42.7.14</postgresql.version>
     <netty.version>4.1.138.Final</netty.version>
+    <!-- Kafka needs newer versions than the Quarkus BOM has. -->
+    <jackson.version>2.21.9</jackson.version>
+    <lz4.version>1.11.2</lz4.version>
+    <scala.version>2.13.18</scala.version>
+
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <checker-qual.version>3.52.1</checker-qual.version>
@@ -106,6 +111,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -189,6 +201,21 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka_2.13</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-library</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-reflect</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -16,8 +16,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.ClusterResourceListeners;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /// Creates producers that never make a broker auto-create a topic.
 ///
@@ -40,7 +40,9 @@ public final class Producers {
     public static Refreshable refreshable(Map<String, Object> settings) {
         ProducerConfig config = new ProducerConfig(settings);
         ProducerMetadata metadata = new ExistingTopicsMetadata(config);
-        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(
+                config.getList(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG),
+                config.getString(ProducerConfig.CLIENT_DNS_LOOKUP_CONFIG)));
         if (settings.get(ClientSettings.BROKERS) instanceof BrokerList brokers) {
             brokers.applyTo(metadata);
         }
@@ -101,7 +103,7 @@ public final class Producers {
             // wakes up the producer's network thread
             producer.flush();
             try {
-                metadata.awaitUpdate(version, timeout.toMillis());
+                metadata.awaitUpdate(version, TIME.timer(timeout));
                 return true;
             } catch (TimeoutException _) {
                 return false;
@@ -118,8 +120,7 @@ public final class Producers {
                     config.getLong(ProducerConfig.METADATA_MAX_AGE_CONFIG),
                     config.getLong(ProducerConfig.METADATA_MAX_IDLE_CONFIG),
                     new LogContext(),
-                    new ClusterResourceListeners(),
-                    TIME);
+                    new ClusterResourceListeners());
         }
 
         @Override

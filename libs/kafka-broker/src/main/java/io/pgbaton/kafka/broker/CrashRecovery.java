@@ -9,11 +9,9 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import kafka.log.LogManager;
 import kafka.server.BrokerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
@@ -22,9 +20,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.storage.internals.checkpoint.CleanShutdownFileHandler;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
+import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import scala.Option;
-import scala.jdk.javaapi.CollectionConverters;
 
 /// Keeps a crashed broker eligible as a leader.
 ///
@@ -64,16 +62,16 @@ final class CrashRecovery {
         LogDirFailureChannel failures = new LogDirFailureChannel(1);
         BrokerTopicStats statistics = new BrokerTopicStats();
         // The topics' settings are unknown here. The scheduler is never started, so no retention applies.
-        LogManager logs = LogManager.apply(
+        LogManager logs = kafka.log.LogManager.apply(
                 new KafkaConfig(passive, false),
-                CollectionConverters.asScala(List.<String>of()),
+                Set.of(),
                 _ -> new Properties(),
                 new KafkaScheduler(1),
                 Time.SYSTEM,
                 statistics,
                 failures);
-        logs.startup(CollectionConverters.asScala(Set.<String>of()), _ -> false);
-        logs.shutdown(-1);
+        logs.startup(Set.of());
+        logs.shutdown();
         statistics.close();
         if (failures.hasOfflineLogDir(directory.toAbsolutePath().toString())) {
             mark.delete();

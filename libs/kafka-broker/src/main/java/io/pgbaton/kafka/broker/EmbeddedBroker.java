@@ -26,6 +26,10 @@ public final class EmbeddedBroker {
             Map.entry("broker.heartbeat.interval.ms", "500"),
             Map.entry("group.min.session.timeout.ms", "3000"));
 
+    /// An upgrade does not change the format of existing storage, so that the previous release can still read it. New
+    /// storage gets the same format, and all installations behave alike.
+    private static final MetadataVersion STORAGE_FORMAT = MetadataVersion.IBP_4_1_IV1;
+
     private final KafkaRaftServer server;
 
     /// Formats the storage if it is new. All brokers of a Kafka cluster must use the same `clusterId`.
@@ -38,7 +42,7 @@ public final class EmbeddedBroker {
                 .setControllerListenerName(settings.getProperty("controller.listener.names"))
                 .setMetadataLogDirectory(logs)
                 .addDirectory(logs)
-                .setReleaseVersion(MetadataVersion.LATEST_PRODUCTION)
+                .setReleaseVersion(STORAGE_FORMAT)
                 .setHasDynamicQuorum(!settings.containsKey("controller.quorum.voters"))
                 .setIgnoreFormatted(true)
                 .run();
