@@ -69,9 +69,10 @@
     <checker-qual.version>3.52.1</checker-qual.version>
     <slf4j-jdk14.version>2.0.17</slf4j-jdk14.version>
     <assertj.version>3.27.7</assertj.version>
-    <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
+    <jsonschema-generator.version>5.0.0</jsonschema-generator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
+    <jackson3.version>3.1.9</jackson3.version>
     <archunit.version>1.5.0</archunit.version>
     <playwright.version>1.62.0</playwright.version>
     <axe.version>4.11.3</axe.version>
@@ -243,6 +244,14 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <!-- Only the schema libraries of the tests use Jackson 3. -->
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson3.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <!-- Generates the schemas in docs/json, against which the tests validate CLI output. -->
       <dependency>

@@ -16,10 +16,11 @@ import com.github.victools.jsonschema.generator.SchemaGenerationContext;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
-import com.github.victools.jsonschema.module.jackson.JacksonModule;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.github.victools.jsonschema.module.jackson.JacksonSchemaModule;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,15 +41,17 @@ final class JsonSchemas {
 
     private static final ObjectMapper MAPPER = JsonCodec.mapper();
     private static final SchemaGenerator GENERATOR = generator();
-    private static final Map<JsonKind, JsonSchema> STRICT = new ConcurrentHashMap<>();
+    private static final Map<JsonKind, Schema> STRICT = new ConcurrentHashMap<>();
 
     private JsonSchemas() {}
 
     /// Returns the content of the schema file.
     static String of(JsonKind kind) {
-        ObjectNode schema = kind.isList()
-                ? GENERATOR.generateSchema(List.class, kind.type())
-                : GENERATOR.generateSchema(kind.type());
+        // The schema libraries use Jackson 3, so JSON passes to and from them as text.
+        ObjectNode schema = (ObjectNode) read(String.valueOf(
+                kind.isList()
+                        ? GENERATOR.generateSchema(List.class, kind.type())
+                        : GENERATOR.generateSchema(kind.type())));
         // The generator lists only the first type name of a record.
         for (JsonNode type : schema.findParents("const")) {
             if (type instanceof ObjectNode names && names.path("const").asText().equals("set-policy")) {
@@ -67,17 +70,17 @@ final class JsonSchemas {
         JsonNode json = read(output);
         JsonKind kind = JsonKind.of(arguments, json.isArray())
                 .orElseThrow(() -> new AssertionError(String.join(" ", arguments) + " has no schema: " + output));
-        assertThat(STRICT.computeIfAbsent(kind, JsonSchemas::strict).validate(json))
+        assertThat(STRICT.computeIfAbsent(kind, JsonSchemas::strict).validate(output, InputFormat.JSON))
                 .as(String.join(" ", arguments) + " against " + kind.fileName() + ": " + output)
                 .isEmpty();
     }
 
-    private static JsonSchema strict(JsonKind kind) {
+    private static Schema strict(JsonKind kind) {
         try {
             JsonNode schema = read(Files.readString(DIRECTORY.resolve(kind.fileName())));
             forbidUnknownProperties(schema);
-            return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                    .getSchema(schema);
+            return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                    .getSchema(schema.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -93,8 +96,8 @@ final class JsonSchemas {
 
     private static SchemaGenerator generator() {
         SchemaGeneratorConfigBuilder builder = new SchemaGeneratorConfigBuilder(
-                        JsonCodec.mapper(), SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
-                .with(new JacksonModule())
+                        SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
+                .with(new JacksonSchemaModule())
                 .with(
                         Option.DEFINITIONS_FOR_ALL_OBJECTS,
                         Option.EXTRA_OPEN_API_FORMAT_VALUES,

@@ -1,6 +1,7 @@
 package io.pgbaton.contracts;
 
 import com.fasterxml.classmate.ResolvedType;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
@@ -12,8 +13,9 @@ import com.github.victools.jsonschema.generator.SchemaGenerationContext;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
-import com.github.victools.jsonschema.module.jackson.JacksonModule;
+import com.github.victools.jsonschema.module.jackson.JacksonSchemaModule;
 import io.pgbaton.contracts.json.JsonCodec;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,15 +32,22 @@ final class EventSchema {
 
     static JsonNode generated() {
         SchemaGeneratorConfigBuilder builder = new SchemaGeneratorConfigBuilder(
-                        MAPPER, SchemaVersion.DRAFT_7, OptionPreset.PLAIN_JSON)
-                .with(new JacksonModule())
+                        SchemaVersion.DRAFT_7, OptionPreset.PLAIN_JSON)
+                .with(new JacksonSchemaModule())
                 .with(
                         Option.INLINE_ALL_SCHEMAS,
                         Option.EXTRA_OPEN_API_FORMAT_VALUES,
                         Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES);
         builder.forFields().withRequiredCheck(EventSchema::isAlwaysWritten);
         builder.forTypesInGeneral().withCustomDefinitionProvider(EventSchema::asItsValue);
-        return new SchemaGenerator(builder.build()).generateSchema(ClusterEvent.class);
+        try {
+            // The generator uses Jackson 3, so its result is passed as text.
+            return MAPPER.readTree(new SchemaGenerator(builder.build())
+                    .generateSchema(ClusterEvent.class)
+                    .toString());
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// The codec omits nulls and empty maps.

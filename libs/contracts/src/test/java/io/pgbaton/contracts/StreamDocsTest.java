@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.pgbaton.contracts.json.JsonCodec;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StreamDocsTest {
 
     private static final Path RELEASED = Path.of("src", "test", "resources", "released");
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(
+            SpecificationVersion.DRAFT_7,
+            registry -> registry.schemaLoader(
+                    loader -> loader.fetchRemoteResources().allow(iri -> "file".equals(iri.getScheme()))));
 
     @Test
     void generatedFilesAreUpToDate() throws IOException {
@@ -40,10 +45,11 @@ class StreamDocsTest {
     @Test
     void documentIsValidAsyncApi() throws IOException {
         try (InputStream asyncApi = getClass().getResourceAsStream("/asyncapi/3.0.0.json")) {
-            JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
-                    .getSchema(JsonCodec.mapper().readTree(asyncApi));
+            Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                    .getSchema(asyncApi);
 
-            assertThat(schema.validate(read(StreamDocs.DIRECTORY.resolve("asyncapi.json"))))
+            assertThat(schema.validate(
+                            Files.readString(StreamDocs.DIRECTORY.resolve("asyncapi.json")), InputFormat.JSON))
                     .isEmpty();
         }
     }
@@ -63,12 +69,12 @@ class StreamDocsTest {
     }
 
     private static List<String> problems(Path schema, ClusterEvent event) {
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7)
+        return SCHEMAS
                 .getSchema(SchemaLocation.of(
                         schema.toAbsolutePath().normalize().toUri().toString()))
-                .validate(JsonCodec.mapper().valueToTree(event))
+                .validate(new String(JsonCodec.write(event), StandardCharsets.UTF_8), InputFormat.JSON)
                 .stream()
-                .map(ValidationMessage::getMessage)
+                .map(Object::toString)
                 .toList();
     }
 
