@@ -73,8 +73,8 @@
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jackson3.version>3.1.9</jackson3.version>
-    <archunit.version>1.5.0</archunit.version>
-    <playwright.version>1.62.0</playwright.version>
+    <archunit.version>1.5.1</archunit.version>
+    <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <hikaricp.version>7.0.2</hikaricp.version>

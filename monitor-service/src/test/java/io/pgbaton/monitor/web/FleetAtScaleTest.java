@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class FleetAtScaleTest {
             Thread fleetThread = Thread.ofVirtual().start(fleet);
             page.navigate(baseUri.toString());
             Locator all = page.locator(".count b").first();
-            page.waitForCondition(() -> all.textContent().equals(Integer.toString(CLUSTERS)));
+            page.waitForCondition(() -> Integer.toString(CLUSTERS).equals(all.textContent()));
 
             page.reload();
             page.waitForCondition(() -> page.locator("#map a").count() > 1_000);
@@ -67,7 +68,7 @@ class FleetAtScaleTest {
     }
 
     private static double number(Page page, String script) {
-        return ((Number) page.evaluate(script)).doubleValue();
+        return ((Number) Objects.requireNonNull(page.evaluate(script))).doubleValue();
     }
 
     private static double scroll(Page page) {

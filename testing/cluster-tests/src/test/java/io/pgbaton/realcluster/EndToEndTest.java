@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -116,7 +117,7 @@ class EndToEndTest {
             phone.navigate(sandbox.loginUrl("/"));
             eventually(phone.locator("[data-testid=cluster-orders]")).isVisible();
             eventually(phone.locator("[data-testid=cluster-billing]")).isVisible();
-            Object width = phone.evaluate("document.documentElement.scrollWidth");
+            Object width = Objects.requireNonNull(phone.evaluate("document.documentElement.scrollWidth"));
             assertThat(((Number) width).intValue()).isLessThanOrEqualTo(390);
             phone.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "fleet-page-phone.png")));
         }

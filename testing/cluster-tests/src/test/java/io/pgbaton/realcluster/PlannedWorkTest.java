@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -200,7 +201,8 @@ class PlannedWorkTest {
         page.getByTestId("outcome").getByText(step).waitFor();
         page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", kind + "-dialog.png")));
         page.getByTestId("go").click();
-        String id = page.getByText("has started").textContent().split(" ", -1)[1];
+        String id = Objects.requireNonNull(page.getByText("has started").textContent())
+                .split(" ", -1)[1];
         page.click("button:text('Close')");
         page.getByTestId("operation-" + id).getByText("done").waitFor();
     }
