@@ -82,8 +82,8 @@
     <htmx-sse.version>2.2.2</htmx-sse.version>
     <uplot.version>1.6.30</uplot.version>
     <commonmark.version>0.27.0</commonmark.version>
-    <error-prone.version>2.48.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>

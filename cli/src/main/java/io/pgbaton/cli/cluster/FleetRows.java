@@ -28,7 +28,7 @@ final class FleetRows {
     @SuppressWarnings("ImmutableEnumChecker") // The comparators are stateless.
     enum Order {
         HEALTH(Comparator.comparing(ClusterStatus::health).reversed()),
-        LAG(Comparator.comparing(FleetRows::worstLag).reversed()),
+        LAG(Comparator.comparingLong(FleetRows::worstLag).reversed()),
         TERM(Comparator.comparing((ClusterStatus cluster) -> cluster.standing().term())
                 .reversed()),
         NAME(Comparator.comparing(cluster -> cluster.cluster().name()));

@@ -37,7 +37,7 @@ record LagHistory(NodeId standby, List<HistorySample> samples) {
     /// Returns the sample with the largest lag. The latest one wins a tie.
     HistorySample peak() {
         return samples.stream()
-                .max(Comparator.comparing(LagHistory::lagBytes).thenComparing(HistorySample::at))
+                .max(Comparator.comparingLong(LagHistory::lagBytes).thenComparing(HistorySample::at))
                 .orElseThrow();
     }
 

@@ -226,7 +226,7 @@ public final class InitCommand implements Verb {
         } catch (IllegalArgumentException e) {
             throw CommandFailed.badConfig(kafkaConfig + ": " + e.getMessage());
         }
-        return login;
+        return Map.copyOf(login);
     }
 
     private void checkHost(ControlSettings settings) {

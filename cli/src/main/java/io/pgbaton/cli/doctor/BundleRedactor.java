@@ -22,7 +22,7 @@ final class BundleRedactor {
 
     /// Longest first, because one secret can contain another.
     private final Set<String> known =
-            new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /// Remembers a value, to remove it from all later text.
     void learn(String secret) {

@@ -169,7 +169,7 @@ public final class ManPage {
         CommandSpec group = parent == null || parent.parent() == null ? command : parent;
         Stream<String> related = visibleSubcommands(group)
                 .map(CommandLine::getCommandSpec)
-                .filter(one -> one != command)
+                .filter(one -> !one.equals(command))
                 .map(one -> one.qualifiedName("-"));
         roff.section("SEE ALSO")
                 .text(Stream.concat(parentPage, related)

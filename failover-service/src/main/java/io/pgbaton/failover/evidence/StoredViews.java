@@ -21,7 +21,7 @@ public record StoredViews(
 
     public static final StoredViews NONE = new StoredViews(Map.of(), null);
     private static final Comparator<ClusterView> OLDEST_FIRST = Comparator.comparing(ClusterView::term)
-            .thenComparing(ClusterView::version)
+            .thenComparingLong(ClusterView::version)
             .thenComparing(view -> view.reign().timeline() != null);
 
     public StoredViews {

@@ -230,7 +230,7 @@ public record CredentialsIssuer(CaDirectory directory, InstantSource clock) {
                     tls ? CertificateHosts.of(current) : List.of(),
                     CredentialsWriter.validityOf(identity)));
         }
-        return issued;
+        return List.copyOf(issued);
     }
 
     private byte[] heartbeatKeys(Identity identity, X509Certificate current) {

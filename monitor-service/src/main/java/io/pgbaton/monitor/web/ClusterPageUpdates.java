@@ -50,7 +50,7 @@ final class ClusterPageUpdates implements StreamUpdates {
         if (snapshot.number() % CHART_TICKS == 0) {
             snapshot.now(cluster).ifPresent(now -> messages.add(new Message("lag", lag(now))));
         }
-        return messages;
+        return List.copyOf(messages);
     }
 
     private void render(ClusterPage page, List<Message> messages) {

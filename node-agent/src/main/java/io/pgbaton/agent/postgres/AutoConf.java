@@ -36,7 +36,7 @@ public record AutoConf(Path file) {
             return Map.of();
         }
         values.remove("");
-        return values;
+        return Map.copyOf(values);
     }
 
     public FileTime lastModified() throws IOException {

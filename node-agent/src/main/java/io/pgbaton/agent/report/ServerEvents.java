@@ -11,6 +11,7 @@ import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
@@ -241,11 +242,11 @@ public final class ServerEvents {
                 LOG.warn("{}: {}", current.reason(), current.details());
                 publishDegraded(current);
             }
-            return open;
+            return Collections.unmodifiableSet(open);
         }
         quietSince = quietSince < 0 ? nowMillis : quietSince;
         if (open.isEmpty() || nowMillis - quietSince < RESOLVE_AFTER_MILLIS) {
-            return open;
+            return Collections.unmodifiableSet(open);
         }
         open.forEach(reason -> events.emit(
                 EventKind.SERVER_RESTORED,

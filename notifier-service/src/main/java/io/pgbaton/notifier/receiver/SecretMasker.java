@@ -38,7 +38,7 @@ public final class SecretMasker {
         // Also mask the JSON-escaped form.
         secrets.add(secret.replace("\\", "\\\\").replace("\"", "\\\""));
         longestFirst = secrets.stream()
-                .sorted(Comparator.comparing(String::length).reversed())
+                .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
     }
 

@@ -125,7 +125,7 @@ public interface JsonShape {
                                 ? List.of(at + "." + each.getKey() + " is unknown")
                                 : shape.problems(at + "." + each.getKey(), each.getValue()));
             });
-            return problems;
+            return List.copyOf(problems);
         }
     }
 }

@@ -260,7 +260,7 @@ class PatroniAdoptionTest {
 
     private void handsBack(boolean synchronous) throws IOException {
         List<Integer> order = NODES.stream()
-                .sorted(Comparator.comparing(node -> patroni.status(node, "/primary")))
+                .sorted(Comparator.comparingInt(node -> patroni.status(node, "/primary")))
                 .toList();
         int primary = order.getFirst();
         String memberSlots = "pg_" + order.get(1) + ",pg_" + order.get(2);

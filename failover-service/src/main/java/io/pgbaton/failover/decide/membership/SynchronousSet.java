@@ -129,7 +129,7 @@ public final class SynchronousSet {
         if (selectsByPriority()) {
             nodes = nodes.sorted(Comparator.comparing(this::isLeaving)
                             .thenComparing(node -> !successor.equals(Optional.of(node)))
-                            .thenComparing(
+                            .thenComparingInt(
                                     node -> -situation.view().tagsOf(node).syncPriority())
                             .thenComparing(this::isManual)
                             .thenComparing(node -> !isSynchronous(node))

@@ -43,7 +43,7 @@ record RestartPlan(OperationAction.Restart restart) implements OperationPlan {
                 lowers || task.successors().candidates().isEmpty() ? StepKind.RESTART_PRIMARY : StepKind.SWITCHOVER,
                 primary));
         steps.addAll(lowers ? standbys : List.of());
-        return steps;
+        return List.copyOf(steps);
     }
 
     private boolean needsRestart(TaskPlan task, NodeId node) {

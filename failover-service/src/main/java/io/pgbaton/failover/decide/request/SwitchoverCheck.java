@@ -61,7 +61,7 @@ public record SwitchoverCheck(Situation situation, Request.Switchover wish, bool
                 .location();
         return Comparator.comparing((ClusterView.Member member) ->
                         !member.profile().election().automatic())
-                .thenComparing(member -> -member.profile().election().priority())
+                .thenComparingInt(member -> -member.profile().election().priority())
                 .thenComparing(member -> !member.profile().election().location().equals(location))
                 .thenComparing(ClusterView.Member::node);
     }

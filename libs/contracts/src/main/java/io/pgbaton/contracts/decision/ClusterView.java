@@ -244,7 +244,7 @@ public record ClusterView(
     public Comparator<Member> leaderPreference() {
         return Comparator.comparing((Member member) ->
                         members.stream().noneMatch(other -> member.node().equals(other.upstream())))
-                .thenComparing(member -> -member.profile().election().priority())
+                .thenComparingInt(member -> -member.profile().election().priority())
                 .thenComparing(Member::node);
     }
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// selected, and the duration of each phase. It is sent as JSON in the data of a `decision_explained` event, under
 /// [#IN_EVENT].
 ///
-/// `phases` are milliseconds since clients were last known to be able to write: `detected`, `frozen`, `answered`,
-/// `decided` and `promoted`. They are absent if the service did not observe that moment. `answers` are the promises
+/// `phases` are milliseconds since clients were last known to be able to write: "detected", "frozen", "answered",
+/// "decided" and "promoted". They are absent if the service did not observe that moment. `answers` are the promises
 /// of the election in the order received. `waitedFor` describes the last promise that was awaited and what delayed
 /// it; it is null if there was no election or this is unknown.
 @JsonInclude(JsonInclude.Include.NON_EMPTY)

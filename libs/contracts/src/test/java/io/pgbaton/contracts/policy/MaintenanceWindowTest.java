@@ -77,7 +77,7 @@ class MaintenanceWindowTest {
         for (int round = 0; round < 2_000; round++) {
             LocalTime from = LocalTime.of(random.nextInt(24), random.nextInt(60));
             MaintenanceWindow window = new MaintenanceWindow(
-                    EnumSet.of(DayOfWeek.of(random.nextInt(1, 8)), DayOfWeek.of(random.nextInt(1, 8))),
+                    EnumSet.copyOf(random.ints(2, 1, 8).mapToObj(DayOfWeek::of).toList()),
                     from,
                     from.plusMinutes(random.nextInt(1, 1_440)),
                     zones.get(random.nextInt(zones.size())));

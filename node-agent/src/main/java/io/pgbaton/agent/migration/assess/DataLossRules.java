@@ -87,6 +87,6 @@ final class DataLossRules {
         if (server.isOff("hot_standby_feedback")) {
             changes.add("set hot_standby_feedback = on on every node");
         }
-        return changes;
+        return List.copyOf(changes);
     }
 }

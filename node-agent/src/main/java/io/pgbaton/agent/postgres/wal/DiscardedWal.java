@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -120,8 +121,8 @@ public final class DiscardedWal {
     private void dropOldest() throws IOException {
         List<Path> rewinds;
         try (Stream<Path> all = Files.list(archiveDirectory)) {
-            rewinds = all.sorted(java.util.Comparator.comparing(DiscardedWal::createdAt)
-                            .reversed())
+            rewinds = all.sorted(
+                            Comparator.comparingLong(DiscardedWal::createdAt).reversed())
                     .toList();
         }
         for (Path old : rewinds.stream().skip(KEPT_REWINDS).toList()) {

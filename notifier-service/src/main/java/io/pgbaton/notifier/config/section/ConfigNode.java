@@ -125,7 +125,7 @@ public record ConfigNode(Path file, String path, JsonNode node) {
         }
         List<ConfigNode> children = new ArrayList<>();
         node.fieldNames().forEachRemaining(name -> children.add(at(name)));
-        return children;
+        return List.copyOf(children);
     }
 
     /// Returns this node's key.
@@ -145,6 +145,6 @@ public record ConfigNode(Path file, String path, JsonNode node) {
         for (int i = 0; i < node.size(); i++) {
             elements.add(new ConfigNode(file, path + "[" + i + "]", node.get(i)));
         }
-        return elements;
+        return List.copyOf(elements);
     }
 }

@@ -68,28 +68,24 @@ public final class TemplatedPostReader implements ReceiverReader {
     }
 
     private JsonNode tree(ConfigNode section, JsonNode node) throws InvalidSubscriptionsException {
-        switch (node) {
-            case TextNode text -> {
-                return TextNode.valueOf(
-                        templates.read(section, text.textValue()).text());
-            }
+        return switch (node) {
+            case TextNode text ->
+                TextNode.valueOf(templates.read(section, text.textValue()).text());
             case ObjectNode object -> {
                 ObjectNode read = JsonNodeFactory.instance.objectNode();
                 for (Map.Entry<String, JsonNode> each : object.properties()) {
                     read.set(each.getKey(), tree(section.at(each.getKey()), each.getValue()));
                 }
-                return read;
+                yield read;
             }
             case ArrayNode elements -> {
                 ArrayNode read = JsonNodeFactory.instance.arrayNode();
                 for (JsonNode each : elements) {
                     read.add(tree(section, each));
                 }
-                return read;
+                yield read;
             }
-            default -> {
-                return node;
-            }
-        }
+            default -> node;
+        };
     }
 }

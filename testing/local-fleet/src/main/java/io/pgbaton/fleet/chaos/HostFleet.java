@@ -182,7 +182,7 @@ public final class HostFleet implements AutoCloseable {
         if (needs.contains(FleetNeed.CLOCKS)) {
             prefix.addAll(WallClock.of(host(component), folder.root()).commandPrefix());
         }
-        return prefix;
+        return List.copyOf(prefix);
     }
 
     /// Produces a promotion, a fence and operator requests that the security scenarios can replay.

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// How many threads a process has, and how often they have woken up and made a `read` system call. The wakeups of
+/// How many threads a process has, and how often they have woken up and made a read(2) system call. The wakeups of
 /// threads that have ended are not included.
 public record ProcessCounters(int threads, long wakeups, long reads) {
 
