@@ -57,8 +57,8 @@
     <quarkus.version>3.34.1</quarkus.version>
     <!-- Newer than the versions in the Quarkus BOM, which have known vulnerabilities. -->
     <kafka.version>4.4.0</kafka.version>
-    <postgresql.version>42.7.14</postgresql.version>
-    <netty.version>4.1.138.Final</netty.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <netty.version>4.1.142.Final</netty.version>
     <!-- Kafka needs newer versions than the Quarkus BOM has. -->
     <jackson.version>2.21.9</jackson.version>
     <lz4.version>1.11.2</lz4.version>
@@ -66,8 +66,8 @@
 
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
-    <checker-qual.version>3.52.1</checker-qual.version>
-    <slf4j-jdk14.version>2.0.17</slf4j-jdk14.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
+    <slf4j-jdk14.version>2.0.20</slf4j-jdk14.version>
     <assertj.version>3.27.7</assertj.version>
     <jsonschema-generator.version>5.0.0</jsonschema-generator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
@@ -77,11 +77,11 @@
     <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
-    <hikaricp.version>7.0.2</hikaricp.version>
-    <htmx.version>2.0.10</htmx.version>
-    <htmx-sse.version>2.2.2</htmx-sse.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
+    <htmx.version>2.0.11</htmx.version>
+    <htmx-sse.version>2.2.4</htmx-sse.version>
     <uplot.version>1.6.30</uplot.version>
-    <commonmark.version>0.27.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
