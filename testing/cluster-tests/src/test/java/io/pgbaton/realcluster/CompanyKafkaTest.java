@@ -4,7 +4,6 @@ import static io.pgbaton.realcluster.Sandbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.contracts.id.Term;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
@@ -57,7 +56,6 @@ class CompanyKafkaTest {
         Fleet fleet = sandbox.fleet();
         ClusterPlan cluster = fleet.plan().clusters().getFirst();
         sandbox.awaitArmed();
-        Term term = sandbox.view().term();
         assertThat(sandbox.pgbaton("service", "status").errors()).contains("retention.ms is too short");
 
         try (WriteClient client = WriteClient.start(cluster, fleet.servers(), 50)) {
@@ -73,7 +71,12 @@ class CompanyKafkaTest {
             kafka.identityProvider().signal(Signal.CONT);
             eventually(() -> sandbox.succeeds("cluster show orders"));
             eventually(() -> sandbox.succeeds("cluster what-if orders"));
-            assertThat(sandbox.view().term()).isEqualTo(term);
+            // The tokens expire at different times. If the primary's is the first, it continues in a new term.
+            assertThat(fleet.servers().requirePrimary(cluster)).isEqualTo(cluster.firstPrimary());
+            assertThat(fleet.folder().postgresLog(cluster.firstPrimary()))
+                    .content()
+                    .containsOnlyOnce("database system is ready to accept connections")
+                    .doesNotContain("shutdown request");
 
             fleet.host(cluster.firstPrimary()).kill(FaultTarget.HOST);
             eventually(() -> assertThat(
