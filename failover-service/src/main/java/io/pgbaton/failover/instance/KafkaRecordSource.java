@@ -7,6 +7,7 @@ import io.pgbaton.contracts.report.Heartbeat;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.failover.evidence.MonotonicTime;
 import io.pgbaton.failover.kafka.HeartbeatOffsets;
+import io.pgbaton.failover.kafka.KafkaBackoff;
 import io.pgbaton.failover.kafka.KafkaSettings;
 import io.pgbaton.failover.kafka.LogReader;
 import io.pgbaton.failover.kafka.RecordDecoder;
@@ -17,7 +18,6 @@ import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.failover.run.Meters;
 import io.pgbaton.failover.run.RecordSource;
 import io.pgbaton.failover.run.StallSample;
-import io.pgbaton.kafka.KafkaErrors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,6 +62,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
     private final RecordDecoder decoder;
     private final Map<String, Topic> topics;
     private final Placement placement;
+    private final KafkaBackoff failures;
     private final TakeoverOrder order = new TakeoverOrder();
     private final EarlierPositions earlier = new EarlierPositions();
     private volatile OwnershipStatus ownership = OwnershipStatus.NONE;
@@ -79,6 +81,7 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         }
         this.sampled = new HeartbeatOffsets(parameters.settings(), parameters.lease());
         this.owned = new OwnedPartitions(log, journal, meters, sampled, order);
+        this.failures = new KafkaBackoff(parameters.settings().bootstrapServers());
         this.decoder = decoder;
         this.journal = journal;
         this.placement = new Placement(parameters.partitions());
@@ -111,7 +114,9 @@ public final class KafkaRecordSource implements RecordSource, AutoCloseable {
         } catch (OffsetOutOfRangeException e) {
             handleLostRecords(e.offsetOutOfRangePartitions().keySet());
         } catch (KafkaException e) {
-            LOG.warn("Failed to read from Kafka, retrying: {}", KafkaErrors.describe(e));
+            failures.log("failed to read", e);
+            // A rejected login fails at once, so the decision loop would spin. A longer backoff would delay decisions.
+            LockSupport.parkNanos(timeout.toNanos());
         }
         ownership = new OwnershipStatus(owned.live(), group.claimed(), group.hasJoined(), log.hasReadHistory());
         inbound.addAll(earlier.take(ownership.deciding(), owned.all()));

@@ -23,11 +23,12 @@ public final class KafkaBackoff {
     }
 
     public void afterFailure(String description, Exception cause) throws InterruptedException {
-        Thread.sleep(logAndBackOff(description, cause));
+        log(description, cause);
+        Thread.sleep(nextBackoffMillis());
     }
 
-    /// Threads that share an instance also share its log rate limit.
-    private synchronized long logAndBackOff(String description, Exception cause) {
+    /// Logs a failure without waiting. Threads that share an instance also share its log rate limit.
+    public synchronized void log(String description, Exception cause) {
         if (System.nanoTime() - loggedAt >= LOG_INTERVAL.toNanos()) {
             loggedAt = System.nanoTime();
             LOG.warn(
@@ -39,6 +40,9 @@ public final class KafkaBackoff {
                             description,
                             KafkaErrors.describe(cause)));
         }
+    }
+
+    private synchronized long nextBackoffMillis() {
         long wait = backoffMillis;
         backoffMillis = Math.min(backoffMillis * 2, MAX_BACKOFF_MILLIS);
         return wait;

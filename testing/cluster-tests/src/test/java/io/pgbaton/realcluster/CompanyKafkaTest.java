@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.fleet.client.AcknowledgedRow;
 import io.pgbaton.fleet.client.WriteClient;
 import io.pgbaton.fleet.plan.ClusterPlan;
+import io.pgbaton.fleet.plan.ServiceInstance;
 import io.pgbaton.fleet.process.Signal;
 import io.pgbaton.fleet.run.FaultTarget;
 import io.pgbaton.fleet.run.Fleet;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +26,9 @@ import org.junit.jupiter.api.Test;
 /// Runs every component on a [CompanyKafka]. The sandbox's own broker stays unused.
 @Tag("versions")
 class CompanyKafkaTest {
+
+    /// A service that retries without waiting logs thousands of lines per second.
+    private static final int MAX_LOG_LINES = 2_000;
 
     private final CompanyKafka kafka = new CompanyKafka();
     private Sandbox sandbox = Sandbox.with();
@@ -77,6 +82,11 @@ class CompanyKafkaTest {
                     .content()
                     .containsOnlyOnce("database system is ready to accept connections")
                     .doesNotContain("shutdown request");
+            for (ServiceInstance service : fleet.plan().instances()) {
+                assertThat(Files.readAllLines(fleet.folder().log(service)).size())
+                        .as("lines in the log of %s", service)
+                        .isLessThan(MAX_LOG_LINES);
+            }
 
             fleet.host(cluster.firstPrimary()).kill(FaultTarget.HOST);
             eventually(() -> assertThat(
