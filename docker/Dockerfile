@@ -14,12 +14,13 @@ RUN apt-get update \
 ENV LANG=C.UTF-8 PATH=/opt/pgbaton/bin:$PATH
 
 FROM java AS source
+# The wrapper downloads Maven unless the base image has it.
 # Without unzip, the Maven wrapper downloads the tar.gz archive, which does not match the pinned checksum.
 RUN apt-get update && apt-get install -y --no-install-recommends unzip
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 rm -rf distribution/target \
-    && ./mvnw -q -B -Dquick -DskipTests -pl distribution -am package \
+    && "$(command -v mvn || echo ./mvnw)" -q -B -Dquick -DskipTests -pl distribution -am package \
     && mv distribution/target/pgbaton-*/ /distribution
 
 FROM java AS built

@@ -31,6 +31,10 @@ make_java() {
         - "$2" >/dev/null
     mkdir -p "$root/opt/java"
     cp -rL "$JAVA_HOME" "$root/opt/java/openjdk"
+    # Without access to a registry, the Maven wrapper cannot download Maven either.
+    find_maven
+    cp -rL "$("${maven[@]}" -B --version | sed -n 's/^Maven home: //p')" "$root/opt/maven"
+    ln -s /opt/maven/bin/mvn "$root/usr/local/bin/mvn"
     tar -C "$root" -c . | docker import --change 'ENV JAVA_HOME=/opt/java/openjdk LANG=C.UTF-8' \
         --change 'ENV PATH=/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' \
         - "$1" >/dev/null
