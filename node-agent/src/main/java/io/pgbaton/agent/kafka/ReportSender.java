@@ -7,6 +7,7 @@ import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.PrimaryPosition;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.kafka.KafkaErrors;
@@ -14,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +35,7 @@ final class ReportSender implements Reports, Runnable {
     private final BlockingQueue<Report> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
     private final AtomicLong acknowledged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+    private final AtomicBoolean descriptionLost = new AtomicBoolean();
     private volatile long lastAcknowledged = System.nanoTime();
     private volatile boolean acknowledging = true;
 
@@ -47,7 +51,18 @@ final class ReportSender implements Reports, Runnable {
             PrimaryPosition.of(heartbeat).ifPresent(leases.facts()::notePosition);
         }
         while (!queue.offer(report)) {
-            queue.poll();
+            noteLoss(queue.poll());
+        }
+    }
+
+    @Override
+    public boolean takeLostDescription() {
+        return acknowledging && descriptionLost.getAndSet(false);
+    }
+
+    private void noteLoss(@Nullable Report report) {
+        if (report instanceof NodeDescribed) {
+            descriptionLost.set(true);
         }
     }
 
@@ -81,6 +96,7 @@ final class ReportSender implements Reports, Runnable {
                 acknowledged(report, sentAt);
             } else {
                 onFailure(failure);
+                noteLoss(report);
             }
         });
     }

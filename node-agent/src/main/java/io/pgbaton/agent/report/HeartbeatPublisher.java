@@ -159,7 +159,8 @@ public final class HeartbeatPublisher implements Runnable {
         notifyAll();
         AgentReport agent = sources.details().agent();
         boolean measured = sources.details().readiness() != null;
-        if (lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos()
+        if (reports.takeLostDescription()
+                || lastBeat - lastDescribed >= DESCRIBE_INTERVAL.toNanos()
                 || !Objects.equals(agent, describedAgent)
                 || (measured && !describedReadiness)) {
             describedAgent = agent;
