@@ -95,7 +95,7 @@ public final class FailoverPolicy {
 
     /// Checks whether a request could be executed now. Changes nothing.
     public Feasibility check(ClusterState state, Request.Wish wish, DecisionTime now) {
-        return new RequestCheck(new Situation(state, rules, now, operations)).check(wish);
+        return new RequestCheck(new Situation(state, rules, now, operations)).checkWhenDescribed(wish);
     }
 
     /// Describes what an operation would do to a cluster. Readiness is checked only if this instance `owns` it,

@@ -95,6 +95,7 @@ public final class WhileSteady {
     private boolean canResume(Reason cause) {
         NodeEvidence primary = situation.of(situation.primary());
         boolean restarted = cause == Reason.PRIMARY_RELEASED
+                && primary.currentDescription().isPresent()
                 && !primary.isRestoring()
                 && primary.agent().filter(AgentReport::restoring).isEmpty()
                 && FreezeAnswers.isOfThisSystem(situation, situation.primary())

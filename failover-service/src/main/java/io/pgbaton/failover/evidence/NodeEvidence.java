@@ -222,13 +222,16 @@ public record NodeEvidence(
                 .isPresent();
     }
 
-    /// The report of the agent process that sent the last heartbeat.
+    /// The description, unless the last heartbeat came from another agent process (rule O9).
+    public Optional<NodeDescribed> currentDescription() {
+        return Optional.ofNullable(description)
+                .filter(described -> latest == null || described.boot().equals(boot()));
+    }
+
+    /// The report of the agent process that sent the last heartbeat. It is empty for an agent of an earlier release,
+    /// and also while the [#currentDescription] is unknown.
     public Optional<AgentReport> agent() {
-        return description != null
-                        && latest != null
-                        && description.boot().equals(latest.heartbeat().beat().boot())
-                ? Optional.ofNullable(description.agent())
-                : Optional.empty();
+        return currentDescription().filter(_ -> latest != null).map(NodeDescribed::agent);
     }
 
     /// Whether the agent is known to be of a release that serves its WAL only as a fenced primary.

@@ -71,6 +71,8 @@ public final class ScriptedAgent {
     public Term fenced = Term.NONE;
     /// Sends no heartbeats or responses.
     public boolean silent;
+    /// Its heartbeats arrive, but its descriptions are lost.
+    public boolean undescribed;
     /// The server runs, but the agent executes no commands.
     public boolean ignoresCommands;
     /// The switchover readiness that it reports in addition to heartbeats.
@@ -182,7 +184,7 @@ public final class ScriptedAgent {
     }
 
     public Optional<Report> describe() {
-        return isOffline()
+        return isOffline() || undescribed
                 ? Optional.empty()
                 : Optional.of(new NodeDescribed(
                         cluster,

@@ -190,9 +190,10 @@ public final class Membership {
     private boolean isKnownToPrimary(NodeId node) {
         return situation
                 .of(situation.primary())
-                .agent()
-                .filter(agent -> !agent.storedMembers().contains(node))
-                .isEmpty();
+                .currentDescription()
+                .filter(described -> described.agent() == null
+                        || described.agent().storedMembers().contains(node))
+                .isPresent();
     }
 
     private boolean followsCurrentPrimary(LastHeartbeat last) {

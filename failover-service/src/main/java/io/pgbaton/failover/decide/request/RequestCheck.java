@@ -7,6 +7,7 @@ import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.decide.state.Situation;
 import io.pgbaton.failover.evidence.NodeCondition;
+import io.pgbaton.failover.evidence.NodeEvidence;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,6 +26,37 @@ public record RequestCheck(Situation situation, boolean rolling) {
         return Stream.of(new Request.AcceptLoss(null), new Request.AcceptLoss(null, true))
                 .filter(wish -> check.hasCandidate() && check(wish) instanceof Feasibility.Possible)
                 .findFirst();
+    }
+
+    /// Checks an operator's request, but first waits for the descriptions that its preconditions read (rule O9).
+    public Feasibility checkWhenDescribed(Request.Wish wish) {
+        return situation.evidence().nodes().stream()
+                .filter(node -> readsDescriptions(wish) && lacksDescription(node))
+                .findFirst()
+                .map(node -> Feasibility.notYet("the agent of " + situation.name(node.node())
+                        + " has not reported its state yet; try again in a few seconds"))
+                .orElseGet(() -> check(wish));
+    }
+
+    private static boolean readsDescriptions(Request.Wish wish) {
+        return !(wish instanceof Request.Pause
+                || wish instanceof Request.Resume
+                || wish instanceof Request.Acknowledge
+                || wish instanceof Request.CancelSwitchover
+                || wish instanceof Request.ControlOperation
+                || wish instanceof Request.LabelCluster
+                || wish instanceof Request.TagNode
+                || wish instanceof Request.UnregisterNode
+                || wish instanceof Request.RepeatView);
+    }
+
+    /// Ignores nodes that may never have a current description: duplicates, and non-members of a registered cluster.
+    private boolean lacksDescription(NodeEvidence node) {
+        return node.currentDescription().isEmpty()
+                && situation.isReporting(node.node())
+                && !node.isDuplicate(situation.moment())
+                && (situation.view().phase() instanceof Phase.Unregistered
+                        || situation.view().member(node.node()).isPresent());
     }
 
     public Feasibility check(Request.Wish wish) {

@@ -85,7 +85,7 @@ public final class RequestDispatcher {
                 && FreshFacts.arePending(situation, draft, sent -> sent.compareTo(pending.since()) >= 0)) {
             return;
         }
-        switch (new RequestCheck(situation).check(request.wish())) {
+        switch (new RequestCheck(situation).checkWhenDescribed(request.wish())) {
             case Feasibility.Possible(List<String> steps) -> accept(request, steps);
             case Feasibility.Refused(Reason reason, String why) -> refuse(request, reason, why);
             case Feasibility.NotYet(Reason reason, String missing) -> {
