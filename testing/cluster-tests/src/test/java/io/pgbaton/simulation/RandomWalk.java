@@ -231,10 +231,13 @@ public final class RandomWalk {
 
     /// An agent of an earlier release cannot detach.
     private void changeModes(SimulatedCluster cluster, Faults faults) {
-        if (seed % 4 == 1
-                && cluster.isHealthy()
-                && cluster.hosts().stream().noneMatch(host -> host.disk().earlierRelease)) {
+        boolean mayDetach =
+                cluster.isHealthy() && cluster.hosts().stream().noneMatch(host -> host.disk().earlierRelease);
+        if (mayDetach && seed % 4 == 1) {
             new ModeChanges(cluster, faults).runOne();
+            recover(cluster);
+        } else if (mayDetach && seed % 8 == 3) {
+            new ModeChanges(cluster, faults).detachAfterKafkaOutages();
             recover(cluster);
         }
         if (cluster.isHealthy()) {

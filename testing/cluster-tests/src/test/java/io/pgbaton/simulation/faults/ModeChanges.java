@@ -2,6 +2,10 @@ package io.pgbaton.simulation.faults;
 
 import io.pgbaton.contracts.decision.ClusterPolicy;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.report.Heartbeat;
+import io.pgbaton.contracts.report.NodeDescribed;
+import io.pgbaton.contracts.report.Report;
 import io.pgbaton.contracts.request.Request;
 import io.pgbaton.simulation.SimulatedCluster;
 import io.pgbaton.simulation.SimulatedHost;
@@ -43,6 +47,44 @@ public final class ModeChanges {
                         this::sourceFreezes))
                 .run();
         cluster.network().heal();
+    }
+
+    /// Loses a periodic description, and then the first one of a restarted agent. The request is sent as soon as that
+    /// agent's first heartbeat arrives (rule O9).
+    public void detachAfterKafkaOutages() {
+        int resumed = interruptKafka(11, 19, () -> {});
+        if (!cluster.reaches(_ -> hasStandbySent(NodeDescribed.class, resumed), Duration.ofSeconds(5))) {
+            throw new Violation("O9: n" + standby.node() + " has not repeated its description after a Kafka outage");
+        }
+        int restarted = interruptKafka(4, 6, standby.agent().program()::kill);
+        cluster.runUntil(_ -> hasStandbySent(Heartbeat.class, restarted), LONG);
+        RequestId request = cluster.submit(new Request.DetachCluster());
+        run(16, 20);
+        if (cluster.kafka().events().from(0, Integer.MAX_VALUE).records().stream()
+                .anyMatch(event -> request.equals(event.subject().request())
+                        && event.outcome().details().contains("upgrade it first"))) {
+            throw new Violation("O9: the restarted agent of n" + standby.node() + " counts as outdated");
+        }
+        attach(null);
+    }
+
+    /// Returns the offset of the first report after the outage.
+    private int interruptKafka(long minSeconds, long maxSeconds, Runnable meanwhile) {
+        cluster.kafka().up(false);
+        meanwhile.run();
+        run(minSeconds, maxSeconds);
+        cluster.kafka().up(true);
+        return cluster.kafka().heartbeats().end();
+    }
+
+    private boolean hasStandbySent(Class<? extends Report> kind, int since) {
+        return cluster.kafka().heartbeats().from(since, Integer.MAX_VALUE).records().stream()
+                .filter(kind::isInstance)
+                .anyMatch(report -> switch (report) {
+                    case Heartbeat heartbeat -> heartbeat.node().equals(standby.node());
+                    case NodeDescribed described -> described.node().equals(standby.node());
+                    default -> false;
+                });
     }
 
     private void standbyMissesDetach() {

@@ -11,6 +11,10 @@ public enum Mutation {
     LAG_IGNORED,
     /// O8: a heartbeat that repeats the previous one does not restart the node's silence.
     REPEATS_IGNORED,
+    /// O9: a description that was lost in a Kafka outage is sent again only at the regular interval.
+    DESCRIPTION_NOT_REPEATED,
+    /// O9: an agent process without a description counts as an agent of an earlier release.
+    UNDESCRIBED_IS_OUTDATED,
     /// L10: standbys report every two seconds, even without grant requests.
     SLOW_STANDBYS,
     /// F1: the service waits a third of the lease.

@@ -136,6 +136,8 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(Set.of(Mutation.CONFIGURED_GRANT_AT_START), Optional.of(Drill.LONG_LEASE), 10),
             new MutationCase(Set.of(Mutation.FORMER_LEASE_IGNORED), Optional.of(Drill.LEASE_SHORTENED), 10),
             new MutationCase(Set.of(Mutation.ATTACH_ASSUMED), Optional.of(Drill.CLUSTER_DETACHED), 10),
+            new MutationCase(Set.of(Mutation.DESCRIPTION_NOT_REPEATED), Optional.empty(), 150),
+            new MutationCase(Set.of(Mutation.UNDESCRIBED_IS_OUTDATED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.FIRST_TERM_WITHOUT_LEASE), Optional.empty(), 50),
             new MutationCase(Set.of(Mutation.SILENCE_PERMITS_START), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.SLOTS_RELEASED_ONCE), Optional.empty(), 150),

@@ -29,15 +29,18 @@ import io.pgbaton.failover.run.Inbound;
 import io.pgbaton.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The rules that are disabled in this run, usually none.
 public final class Mutations {
 
     private final Set<Mutation> all = EnumSet.noneOf(Mutation.class);
+    private final Set<String> describedProcesses = new HashSet<>();
 
     private Heartbeat.@Nullable Standing lastOfPrimary;
     private long primaryEnd;
@@ -62,7 +65,26 @@ public final class Mutations {
                 : inbound.stream()
                         .filter(each -> isSeen(each, view) && !isIgnoredRepetition(each, view))
                         .map(each -> seenAs(each, view))
+                        .flatMap(each -> Stream.concat(Stream.of(each), assumedDescription(each, view)))
                         .toList();
+    }
+
+    /// Returns the description of an earlier release for an agent process that has sent only heartbeats.
+    private Stream<Inbound> assumedDescription(Inbound inbound, ClusterView view) {
+        if (!has(Mutation.UNDESCRIBED_IS_OUTDATED)
+                || !(inbound instanceof Inbound.ReportIn(int partition, Report report))) {
+            return Stream.empty();
+        }
+        if (report instanceof NodeDescribed described) {
+            describedProcesses.add(described.boot());
+        }
+        return report instanceof Heartbeat heartbeat
+                        && !describedProcesses.contains(heartbeat.beat().boot())
+                ? view.member(heartbeat.node()).stream()
+                        .map(member -> new NodeDescribed(
+                                view.cluster(), member.node(), heartbeat.beat().boot(), member.profile()))
+                        .map(assumed -> new Inbound.ReportIn(partition, assumed))
+                : Stream.empty();
     }
 
     /// Returns how an agent or service reads a decision that is not based on its current view.

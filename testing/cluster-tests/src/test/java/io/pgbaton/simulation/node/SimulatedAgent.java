@@ -40,6 +40,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
     private static final long HANG_TIMEOUT = 2_000;
     private static final long REPORT_TIMEOUT = 1_500 * MILLION;
     private static final long DESCRIBE_EVERY = 10_000;
+    private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final AgentEnvironment env;
     private final Program program;
@@ -81,7 +82,8 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
 
         long sentAt;
         long hangsSince;
-        long described = Long.MIN_VALUE / 2;
+        long described = NEVER;
+        int unacknowledgedDescriptions;
         final SimulatedFitness fitness = new SimulatedFitness();
         Heartbeat.@Nullable Wal wal;
         NodeDescribed.@Nullable Condition condition;
@@ -411,6 +413,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
             reportPosition(heartbeat);
             current.lease.acknowledged(sent);
             terms().acknowledged(sent.sentAt());
+            repeatLostDescription(current);
         });
         long millis = program.clock().nanos() / MILLION;
         NodeDescribed.Condition condition = current.observed.restore(env.host().server());
@@ -431,6 +434,7 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                 env.host().disk(), current.log.view(), millis, env.world().mutations());
         if (changed || millis - current.described >= DESCRIBE_EVERY) {
             current.described = millis;
+            current.unacknowledgedDescriptions++;
             report(
                     new NodeDescribed(
                             env.self().cluster(),
@@ -444,9 +448,19 @@ public final class SimulatedAgent implements AgentEnvironment.Grantor {
                             parameters,
                             agent,
                             current.fitness.report()),
-                    () -> {});
+                    () -> current.unacknowledgedDescriptions--);
         }
         return heartbeat;
+    }
+
+    /// Makes the next heartbeat carry a description if an earlier one has timed out (rule O9).
+    private void repeatLostDescription(Run current) {
+        if (current.unacknowledgedDescriptions > 0
+                && program.clock().nanos() / MILLION - current.described > REPORT_TIMEOUT / MILLION
+                && !env.world().mutations().has(Mutation.DESCRIPTION_NOT_REPEATED)) {
+            current.unacknowledgedDescriptions = 0;
+            current.described = NEVER;
+        }
     }
 
     /// Simulated servers accept every parameter.
