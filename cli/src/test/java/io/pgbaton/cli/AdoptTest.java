@@ -192,6 +192,18 @@ class AdoptTest {
     }
 
     @Test
+    void finishSubmitsTheRegistrationToAnInstanceThatDoesNotOwnTheCluster() throws IOException {
+        agent.stubSurvey(StubAgentInstallation.STOPPED, FINE);
+        try (StubService failover = new StubService()
+                .failing("/api/v1/clusters/orders/view", 404, "Unknown cluster")
+                .failing("/api/v1/clusters/orders/requests", 400, "the request has arrived")) {
+            Run run = adopt("--finish", "--cluster", "orders", "--failover-url", failover.url());
+
+            assertThat(run.err()).contains("the request has arrived");
+        }
+    }
+
+    @Test
     void reportsUnreachableServerOnOneLine() throws IOException {
         Files.writeString(
                 directory.resolve("home/bin/pgbaton-agent"),

@@ -90,6 +90,23 @@ class ObstacleOutputTest {
         assertThat(run("service status").code()).isEqualTo(ExitCode.ISSUES_FOUND);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"service status --cluster orders", "service status"})
+    void serviceStatusShowsAnUnregisteredClusterThatAnotherInstanceOwns(String command) {
+        ClusterStatus healthy = ClusterFixtures.healthyOrders();
+        ClusterStatus status =
+                new ClusterStatus(healthy.cluster(), healthy.health(), healthy.standing(), null, healthy.nodes());
+        try (StubService other = new StubService()
+                .failing("/api/v1/clusters/orders/view", 404, "Unknown cluster")
+                .returning("/api/v1/clusters/orders", status)
+                .returning("/api/v1/clusters", List.of(status))) {
+            Run run = Run.line(command, "--failover-url", other.url(), "--monitor-url", other.url());
+
+            assertThat(run.out()).contains("| unregistered ");
+            assertThat(run.err()).doesNotContain("Unknown cluster");
+        }
+    }
+
     @Test
     void serviceStatusDoesNotAssumeFailoverWithoutTheMonitor() {
         assertThat(run("service status").out())

@@ -91,7 +91,7 @@ record FinishAdoption(Session session, AdoptedNode adopted, RequestOptions optio
     }
 
     private void register(ClusterId cluster, Survey.Registered primary, Request.Wish wish, FailoverClient failover) {
-        Optional<NodeId> currentPrimary = failover.view(cluster).primary();
+        Optional<NodeId> currentPrimary = failover.viewOrEmpty(cluster).primary();
         if (currentPrimary.filter(primary.id()::equals).isPresent()) {
             session.progress("node " + primary.id() + " is primary of " + cluster + " already");
             return;

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -141,21 +142,26 @@ public final class FailoverClient {
         return parseView(fetchView(cluster));
     }
 
+    /// Returns the view of a cluster that may not be registered yet. Such a cluster is known only to the instance
+    /// that reads its heartbeats.
+    public ClusterView viewOrEmpty(ClusterId cluster) {
+        return parseViewOrEmpty(cluster, fetchView(cluster));
+    }
+
     /// Whether the cluster's view names a primary, which may be down. False for an unknown cluster.
     public boolean hasPrimary(ClusterId cluster) {
-        ServiceResponse response = fetchView(cluster);
-        return response.status() != 404 && parseView(response).primary().isPresent();
+        return viewOrEmpty(cluster).primary().isPresent();
     }
 
     /// Returns the views, and an error entry for each cluster that is unknown or unreadable. Fails if the service
-    /// is unreachable.
-    public PartialList<ClusterView> views(List<ClusterId> clusters) {
+    /// is unreachable. An `unregistered` cluster is read as in [#viewOrEmpty].
+    public PartialList<ClusterView> views(List<ClusterId> clusters, Predicate<ClusterId> unregistered) {
         List<ClusterView> all = new ArrayList<>();
         List<PartialList.Unreadable> unreadable = new ArrayList<>();
         for (ClusterId cluster : clusters) {
             ServiceResponse response = fetchView(cluster);
             try {
-                all.add(parseView(response));
+                all.add(unregistered.test(cluster) ? parseViewOrEmpty(cluster, response) : parseView(response));
             } catch (CommandFailed e) {
                 unreadable.add(new PartialList.Unreadable(cluster.name(), e.line()));
             }
@@ -165,6 +171,10 @@ public final class FailoverClient {
 
     private ServiceResponse fetchView(ClusterId cluster) {
         return service.get("/api/v1/clusters/" + cluster + "/view");
+    }
+
+    private static ClusterView parseViewOrEmpty(ClusterId cluster, ServiceResponse response) {
+        return response.status() == 404 ? ClusterView.empty(cluster) : parseView(response);
     }
 
     private static ClusterView parseView(ServiceResponse response) {

@@ -33,6 +33,10 @@ record CurrentStatuses(Map<ClusterId, ClusterStatus> statuses, Optional<String> 
         return Optional.ofNullable(statuses.get(cluster));
     }
 
+    boolean isUnregistered(ClusterId cluster) {
+        return of(cluster).filter(status -> status.primary() == null).isPresent();
+    }
+
     void printObstacles(Session session) {
         if (!session.isTerse()) {
             problem.ifPresent(why -> session.print("NOTE: the current obstacle is unknown: " + why));

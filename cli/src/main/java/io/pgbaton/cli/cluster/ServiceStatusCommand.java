@@ -86,16 +86,17 @@ public final class ServiceStatusCommand implements Verb {
 
     /// Returns whether every requested view was printed, and there is no fault that fails the command.
     private boolean printViews(Session session, FailoverClient failover, Optional<ClusterId> clusterId) {
+        CurrentStatuses current = CurrentStatuses.read(session, clusterId);
         PartialList<ClusterView> response = clusterId
-                .map(one -> new PartialList<>(List.of(failover.view(one)), List.of()))
-                .orElseGet(() -> failover.views(session.monitor().names()));
+                .map(one -> current.isUnregistered(one) ? failover.viewOrEmpty(one) : failover.view(one))
+                .map(view -> new PartialList<>(List.of(view), List.of()))
+                .orElseGet(() -> failover.views(session.monitor().names(), current::isUnregistered));
         List<ClusterView> views = response.all();
         response.unreadable().forEach(unreadable -> session.progress(unreadable.line()));
         boolean complete = response.unreadable().isEmpty();
         if (detail) {
             session.progress("--detail is ignored: pgbaton cluster show lists location and priority");
         }
-        CurrentStatuses current = CurrentStatuses.read(session, clusterId);
         Collection<ClusterStatus> statuses = current.statuses().values();
         if (!format.csv && !format.json) {
             session.print(table(session, response, current));

@@ -60,7 +60,7 @@ record ProductionChecks(Session session) {
         List<ClusterId> clusters = session.namedCluster()
                 .map(List::of)
                 .orElseGet(() -> session.monitor().names());
-        return session.failover().views(clusters).all().stream()
+        return session.failover().views(clusters, _ -> false).all().stream()
                 .filter(view -> !view.cluster().equals(ControlHealth.HISTORY_CLUSTER))
                 .filter(view -> view.members().stream()
                                 .filter(member -> NodeRegistration.votes(view, member))

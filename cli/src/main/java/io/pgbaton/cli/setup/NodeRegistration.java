@@ -51,7 +51,7 @@ public record NodeRegistration(Session session, FailoverClient failover, Cluster
     }
 
     private boolean isMember() {
-        return failover.view(cluster).member(node).isPresent();
+        return failover.viewOrEmpty(cluster).member(node).isPresent();
     }
 
     /// Waits with dry runs until the agent has reported and, for a standby, until the cluster has a primary.

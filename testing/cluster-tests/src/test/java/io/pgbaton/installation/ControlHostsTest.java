@@ -18,7 +18,8 @@ class ControlHostsTest {
             "control2", "10.0.0.6",
             "control3", "10.0.0.7",
             "db1", "10.0.0.11",
-            "db2", "10.0.0.12");
+            "db2", "10.0.0.12",
+            "db3", "10.0.0.13");
 
     @Test
     @Tag("control-upgrade")
@@ -67,6 +68,7 @@ class ControlHostsTest {
             control.restartInTurn();
             control.restartKafkaWithOtherQuorum();
             control.losePowerTogether();
+            control.createClusterOfAnotherOwner("db3");
         }
     }
 

@@ -3,13 +3,18 @@ package io.pgbaton.installation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.pgbaton.contracts.json.JsonCodec;
+import io.pgbaton.contracts.json.Placement;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 /// Follows docs/installation/control-hosts.md and docs/operations/backup.md.
 record ControlPlane(DebianHosts hosts) {
@@ -19,6 +24,7 @@ record ControlPlane(DebianHosts hosts) {
 
     private static final String INSTALL = "apt install ./pgbaton*.deb";
     private static final int WEBHOOK_PORT = 9000;
+    private static final Placement PLACEMENT = new Placement(24);
 
     private static String join(String host, String token) {
         return "pgbaton init --host " + host + ".example.org --join " + token;
@@ -71,6 +77,31 @@ record ControlPlane(DebianHosts hosts) {
         awaitRedundancy("control");
         assertThat(hosts.run("control3", join("control3", token))).contains("already set up");
         assertThat(orders.state()).isEqualTo(before);
+    }
+
+    /// The host that admits the node does not read the new cluster's heartbeats.
+    void createClusterOfAnotherOwner(String host) throws IOException {
+        hosts.create(host);
+        hosts.run(host, "apt install ./pgbaton_*.deb");
+        String ownership = hosts.run(
+                "control",
+                "curl -fsS --cacert /etc/pgbaton/security/person-admin/fleet.crt -H \"Authorization: Bearer $(pgbaton -q token create tester --role viewer)\" https://control.example.org:8741/api/v1/ownership");
+        List<Integer> owned = JsonCodec.mapper()
+                .readTree(ownership)
+                .required("assigned")
+                .valueStream()
+                .map(JsonNode::asInt)
+                .toList();
+        String cluster = IntStream.range(0, 100)
+                .mapToObj(number -> "billing" + number)
+                .filter(name -> !owned.contains(PLACEMENT.partitionOf(name.getBytes(StandardCharsets.UTF_8))))
+                .findFirst()
+                .orElseThrow();
+
+        String token = hosts.run("control", "pgbaton -q token join");
+
+        assertThat(hosts.run(host, "pgbaton join " + token + " --cluster " + cluster))
+                .contains("done: check that this node is the primary");
     }
 
     /// Checks every service while `lost` is powered off, then boots it again. Call [#subscribe] first.
