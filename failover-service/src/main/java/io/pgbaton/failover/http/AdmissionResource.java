@@ -79,19 +79,21 @@ public class AdmissionResource {
             return JsonResponses.notCaughtUp();
         }
         ClusterId cluster = request.applicant().cluster();
-        Optional<ClusterState> state = service.thread().fleet().flatMap(fleet -> fleet.stateOf(cluster));
-        ClusterView view = state.map(ClusterState::view).orElseGet(() -> ClusterView.empty(cluster));
+        ClusterView view = service.thread()
+                .fleet()
+                .flatMap(fleet -> fleet.stateOf(cluster))
+                .map(ClusterState::view)
+                .orElseGet(() -> ClusterView.empty(cluster));
         return JsonResponses.json(
                 Response.Status.OK,
-                new NodeAdmissions(directory, InstantSource.system())
-                        .admit(request, view, state.flatMap(AdmissionResource::primaryVersion)));
+                new NodeAdmissions(directory, InstantSource.system()).admit(request, view, primaryVersion(view)));
     }
 
-    private static Optional<PostgresVersion> primaryVersion(ClusterState state) {
-        return state.view()
-                .primary()
-                .flatMap(primary -> state.evidence().of(primary).described())
-                .map(profile -> profile.software().postgres())
+    /// Reads the view, because only the cluster's owner has the agents' reports.
+    private static Optional<PostgresVersion> primaryVersion(ClusterView view) {
+        return view.primary()
+                .flatMap(view::member)
+                .map(primary -> primary.profile().software().postgres())
                 .map(PostgresVersion::ofNumber);
     }
 
