@@ -31,23 +31,29 @@ public record RequestCheck(Situation situation, boolean rolling) {
     /// Checks an operator's request, but first waits for the descriptions that its preconditions read (rule O9).
     public Feasibility checkWhenDescribed(Request.Wish wish) {
         return situation.evidence().nodes().stream()
-                .filter(node -> readsDescriptions(wish) && lacksDescription(node))
+                .filter(node -> dependsOn(wish, node.node()) && lacksDescription(node))
                 .findFirst()
                 .map(node -> Feasibility.notYet("the agent of " + situation.name(node.node())
-                        + " has not reported its state yet; try again in a few seconds"))
+                        + " has not reported its state yet; try again in a few seconds, or restart that agent"))
                 .orElseGet(() -> check(wish));
     }
 
-    private static boolean readsDescriptions(Request.Wish wish) {
-        return !(wish instanceof Request.Pause
-                || wish instanceof Request.Resume
-                || wish instanceof Request.Acknowledge
-                || wish instanceof Request.CancelSwitchover
-                || wish instanceof Request.ControlOperation
-                || wish instanceof Request.LabelCluster
-                || wish instanceof Request.TagNode
-                || wish instanceof Request.UnregisterNode
-                || wish instanceof Request.RepeatView);
+    /// A request that replaces a lost primary does not wait for the standbys, because its election queries them.
+    private boolean dependsOn(Request.Wish wish, NodeId node) {
+        return switch (wish) {
+            case Request.Pause _,
+                    Request.Resume _,
+                    Request.Acknowledge _,
+                    Request.CancelSwitchover _,
+                    Request.ControlOperation _,
+                    Request.LabelCluster _,
+                    Request.TagNode _,
+                    Request.UnregisterNode _,
+                    Request.RepeatView _ -> false;
+            case Request.AcceptLoss _, Request.PromoteStandby _ ->
+                situation.view().isPrimary(node);
+            default -> true;
+        };
     }
 
     /// Ignores nodes that may never have a current description: duplicates, and non-members of a registered cluster.

@@ -82,6 +82,28 @@ class MissingDescriptionTest {
         assertThat(world.check(new Request.DetachCluster())).isInstanceOf(Feasibility.Possible.class);
     }
 
+    static List<Request.Wish> promotions() {
+        return List.of(new Request.AcceptLoss(N2), new Request.PromoteStandby(N2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("promotions")
+    void promotionWaitsOnlyForThePrimary(Request.Wish wish) {
+        World world = World.ofNodes(3);
+        world.submit(new Request.Pause("maintenance", null));
+        world.run(SETTLE_TIME);
+        world.get(1).crash();
+        restartWithoutDescription(world, 1);
+        restartWithoutDescription(world, 3);
+        world.run(SETTLE_TIME);
+        assertThat(world.check(wish)).asString().contains("the agent of n1 has not reported its state yet");
+
+        describe(world, 1);
+        world.submit(wish);
+        world.run(SETTLE_TIME);
+        assertThat(world.isSteady(2)).isTrue();
+    }
+
     static List<Request.Wish> registrations() {
         return List.of(new Request.RegisterPrimary(N1), new Request.AdoptPrimary(N1, Map.of("lease", "30")));
     }
