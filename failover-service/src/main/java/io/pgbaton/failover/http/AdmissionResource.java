@@ -6,7 +6,6 @@ import io.pgbaton.authority.ControlAdmissions;
 import io.pgbaton.authority.NodeAdmissions;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.id.ClusterId;
-import io.pgbaton.contracts.id.PostgresVersion;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.credentials.CredentialsException;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
@@ -21,7 +20,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
@@ -85,16 +83,7 @@ public class AdmissionResource {
                 .map(ClusterState::view)
                 .orElseGet(() -> ClusterView.empty(cluster));
         return JsonResponses.json(
-                Response.Status.OK,
-                new NodeAdmissions(directory, InstantSource.system()).admit(request, view, primaryVersion(view)));
-    }
-
-    /// Reads the view, because only the cluster's owner has the agents' reports.
-    private static Optional<PostgresVersion> primaryVersion(ClusterView view) {
-        return view.primary()
-                .flatMap(view::member)
-                .map(primary -> primary.profile().software().postgres())
-                .map(PostgresVersion::ofNumber);
+                Response.Status.OK, new NodeAdmissions(directory, InstantSource.system()).admit(request, view));
     }
 
     /// A server error makes the client try the next control host.

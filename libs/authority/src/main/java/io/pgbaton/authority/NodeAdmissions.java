@@ -30,18 +30,16 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
     /// Throws a [CredentialsException] with the reason for a refusal.
     ///
     /// @param view the cluster's current view
-    /// @param primaryVersion the version that the cluster's primary has reported
-    public NodeAdmission admit(AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
+    public NodeAdmission admit(AdmissionRequest request, ClusterView view) {
         // A caller without a token must not occupy the lock.
         tokens().require(request.id(), request.secret());
-        return CertificateAuthority.withRevocationLock(directory, () -> admitLocked(request, view, primaryVersion));
+        return CertificateAuthority.withRevocationLock(directory, () -> admitLocked(request, view));
     }
 
-    private NodeAdmission admitLocked(
-            AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
+    private NodeAdmission admitLocked(AdmissionRequest request, ClusterView view) {
         SharedJoinTokens.Stored token = tokens().require(request.id(), request.secret());
         AdmissionRequest.Applicant applicant = request.applicant();
-        ClusterRoster roster = rosterFor(request, view, primaryVersion);
+        ClusterRoster roster = rosterFor(request, view);
         String nonce = JoinSecrets.hash(applicant.nonce());
         Optional<ClusterRoster.Seat> known = roster.seats().stream()
                 .filter(seat -> seat.nonce().equals(nonce) && seat.host().equals(applicant.host()))
@@ -84,8 +82,7 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
     }
 
     /// Starts a new roster if the cluster has neither hosts nor a primary.
-    private ClusterRoster rosterFor(
-            AdmissionRequest request, ClusterView view, Optional<PostgresVersion> primaryVersion) {
+    private ClusterRoster rosterFor(AdmissionRequest request, ClusterView view) {
         require(!view.cluster().equals(ClusterId.FLEET), "the cluster name " + ClusterId.FLEET + " is reserved");
         Optional<ClusterRoster> stored =
                 ClusterRoster.file(directory, view.cluster()).read();
@@ -97,13 +94,20 @@ public record NodeAdmissions(CaDirectory directory, InstantSource clock) {
                         + " was set up manually: add nodes as described in docs/operations/nodes.md");
         return stored.filter(
                         roster -> !roster.seats().isEmpty() || view.primary().isPresent())
-                .map(roster -> primaryVersion.map(roster::upgradedTo).orElse(roster))
+                .map(roster -> primaryVersion(view).map(roster::upgradedTo).orElse(roster))
                 .orElseGet(() -> new ClusterRoster(
                         request.id(),
                         request.applicant().layout(),
                         JoinSecrets.random(24),
                         stored.map(ClusterRoster::lastId).orElse(0),
                         List.of()));
+    }
+
+    private static Optional<PostgresVersion> primaryVersion(ClusterView view) {
+        return view.primary()
+                .flatMap(view::member)
+                .map(primary -> primary.profile().software().postgres())
+                .map(PostgresVersion::ofNumber);
     }
 
     /// Skips the IDs of nodes that were added manually.

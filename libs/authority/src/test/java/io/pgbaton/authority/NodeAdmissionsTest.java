@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.contracts.decision.ClusterView;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
-import io.pgbaton.contracts.id.PostgresVersion;
+import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.report.NodeProfile;
 import io.pgbaton.credentials.Identity;
 import io.pgbaton.credentials.renewal.AdmissionRequest;
 import io.pgbaton.credentials.renewal.JoinToken;
@@ -17,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ class NodeAdmissionsTest {
     private TestCa fleet;
     private NodeAdmissions admissions;
     private SharedJoinTokens tokens;
-    private Optional<PostgresVersion> primaryVersion = Optional.empty();
+    private ClusterView view = ClusterView.empty(TestCa.ORDERS);
 
     @BeforeEach
     void createCa(@TempDir Path directory) throws Exception {
@@ -58,8 +59,23 @@ class NodeAdmissionsTest {
                         token.secret(),
                         new AdmissionRequest.Applicant(TestCa.ORDERS, host, layout, "nonce of " + host, null),
                         dryRun),
-                ClusterView.empty(TestCa.ORDERS),
-                primaryVersion);
+                view);
+    }
+
+    private static ClusterView withPrimary(@Nullable Integer version) {
+        NodeId primary = new NodeId(1);
+        NodeProfile profile = new NodeProfile(
+                "n1",
+                NodeProfile.Kind.SERVER,
+                new NodeProfile.Election(100, "default", true),
+                new NodeProfile.Address("host=db1", "https://db1:8008"),
+                new NodeProfile.Software("test", version));
+        return new ClusterView(
+                TestCa.ORDERS,
+                3,
+                new ClusterView.Reign(new Term(1), primary, null, null),
+                new Phase.Steady(),
+                List.of(new ClusterView.Member(primary, profile, true, null)));
     }
 
     @Test
@@ -113,15 +129,15 @@ class NodeAdmissionsTest {
         JoinToken token = token(null, 4);
         admit(token, "db1", debian.formatted(15), false);
 
-        primaryVersion = Optional.of(new PostgresVersion(18));
+        view = withPrimary(180001);
         assertThatThrownBy(() -> admit(token, "db2", debian.formatted(15), false))
                 .hasMessageContaining("uses " + debian.formatted(18));
         assertThat(admit(token, "db2", debian.formatted(18), false).node()).isEqualTo(new NodeId(2));
 
-        primaryVersion = Optional.empty();
+        view = withPrimary(null);
         assertThat(admit(token, "db3", debian.formatted(18), false).node()).isEqualTo(new NodeId(3));
 
-        primaryVersion = Optional.of(new PostgresVersion(15));
+        view = withPrimary(150004);
         assertThat(admit(token, "db4", debian.formatted(15), false).node()).isEqualTo(new NodeId(4));
     }
 
@@ -180,8 +196,7 @@ class NodeAdmissionsTest {
                         token.secret(),
                         new AdmissionRequest.Applicant(TestCa.ORDERS, "db1", "", "", List.of("orders")),
                         false),
-                ClusterView.empty(TestCa.ORDERS),
-                primaryVersion);
+                view);
         assertThatThrownBy(() -> withAlias.apply(token(null, 1, "*"))).hasMessageContaining("--hosts db1,orders");
         assertThat(withAlias.apply(token(null, 1, "db1", "orders")).first()).isTrue();
         assertThat(new JoinTokens(admissions.directory(), fleet)
