@@ -8,18 +8,16 @@ import io.pgbaton.agent.config.AgentFile;
 import io.pgbaton.agent.decide.DecisionLog;
 import io.pgbaton.agent.health.Observation;
 import io.pgbaton.agent.report.HeartbeatPublisher;
+import io.pgbaton.agent.report.Reports;
 import io.pgbaton.agent.state.DecisionLogState;
 import io.pgbaton.agent.state.DurableNodeState;
 import io.pgbaton.agent.state.LeaseFile;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.agent.state.NodeStateFile;
 import io.pgbaton.agent.state.ProcUptime;
-import io.pgbaton.contracts.Topic;
-import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.report.NodeDescribed;
 import io.pgbaton.contracts.report.Report;
 import io.pgbaton.fleet.kafka.BrokerSettings;
-import io.pgbaton.fleet.kafka.CommittedReader;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.kafka.KafkaTopics;
 import io.pgbaton.fleet.process.FreePort;
@@ -27,8 +25,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,37 +41,57 @@ class LostDescriptionTest {
     Path directory;
 
     @Test
-    void descriptionFollowsTheFirstAcknowledgment() throws IOException {
+    void senderReportsTheLossOnceAfterTheNextAcknowledgment() throws IOException {
         BrokerSettings settings = BrokerSettings.single(directory.resolve("kafka"), FreePort.next(), FreePort.next());
         AgentConfig config = config(settings.self().port());
-        DurableNodeState durable = new DurableNodeState(new NodeStateFile(directory));
         LeaseState leases = new LeaseState(
                 config.timing().leaseRules(),
                 new LeaseState.Host(new ProcUptime(), new LeaseFile(directory), "/none"),
-                durable);
+                new DurableNodeState(new NodeStateFile(directory)));
         try (KafkaBroker broker = new KafkaBroker(settings);
                 AgentProducer producer = AgentProducer.of(config)) {
             broker.start();
             ReportSender sender = new ReportSender(producer, broker.bootstrapServers(), leases);
-            HeartbeatPublisher publisher = publisher(config, durable, sender);
+            HeartbeatPublisher source = publisher(config, sender);
             Thread sending = Thread.ofPlatform().daemon().start(sender);
             try {
-                publisher.publish();
+                sender.report(source.described());
+                sender.report(source.last());
                 await().atMost(TIMEOUT).until(() -> sender.failedCount() == 2);
-                KafkaTopics.createAll(broker, 1);
+                assertThat(sender.takeLostDescription()).isFalse();
 
+                KafkaTopics.createAll(broker, 1);
                 await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).until(() -> {
-                    boolean acknowledged = sender.acknowledgedCount() > 1;
-                    publisher.publish();
-                    return acknowledged;
+                    sender.report(source.last());
+                    return sender.takeLostDescription();
                 });
-                await().atMost(TIMEOUT)
-                        .untilAsserted(
-                                () -> assertThat(stored(broker)).hasAtLeastOneElementOfType(NodeDescribed.class));
+
+                assertThat(sender.takeLostDescription()).isFalse();
             } finally {
                 sending.interrupt();
             }
         }
+    }
+
+    @Test
+    void publisherReplacesALostDescriptionWithTheNextHeartbeat() throws IOException {
+        List<Report> published = new ArrayList<>();
+        HeartbeatPublisher publisher = publisher(config(FreePort.next()), new Reports() {
+            @Override
+            public void report(Report report) {
+                published.add(report);
+            }
+
+            @Override
+            public boolean takeLostDescription() {
+                return true;
+            }
+        });
+
+        publisher.publish();
+        publisher.publish();
+
+        assertThat(published).filteredOn(NodeDescribed.class::isInstance).hasSize(2);
     }
 
     private AgentConfig config(int brokerPort) throws IOException {
@@ -89,23 +107,14 @@ class LostDescriptionTest {
         return AgentFile.load(file).config();
     }
 
-    private static HeartbeatPublisher publisher(AgentConfig config, DurableNodeState durable, ReportSender sender) {
+    private HeartbeatPublisher publisher(AgentConfig config, Reports reports) {
+        DurableNodeState durable = new DurableNodeState(new NodeStateFile(directory));
         DecisionLogState decisions = new DecisionLogState(
                 DecisionLog.unread(config.node().cluster(), config.node().id()));
         return new HeartbeatPublisher(
                 config,
                 new HeartbeatPublisher.Sources(
                         () -> Observation.WITNESS, durable, decisions, "boot-1", new HeartbeatPublisher.Details() {}),
-                sender);
-    }
-
-    private static List<Report> stored(KafkaBroker broker) {
-        try (CommittedReader reader = CommittedReader.fromBeginning(
-                Map.of("bootstrap.servers", broker.bootstrapServers()), Topic.HEARTBEATS)) {
-            return reader.readToEnd("orders").stream()
-                    .map(record -> JsonCodec.read(record.value(), Report.class))
-                    .map(read -> ((JsonCodec.Known<Report>) read).value())
-                    .toList();
-        }
+                reports);
     }
 }
