@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.pgbaton.contracts.Topic;
 import io.pgbaton.contracts.json.JsonCodec;
 import io.pgbaton.contracts.json.Placement;
 import java.io.IOException;
@@ -24,7 +25,7 @@ record ControlPlane(DebianHosts hosts) {
 
     private static final String INSTALL = "apt install ./pgbaton*.deb";
     private static final int WEBHOOK_PORT = 9000;
-    private static final Placement PLACEMENT = new Placement(24);
+    private static final Placement PLACEMENT = new Placement(Topic.DEFAULT_PARTITIONS);
 
     private static String join(String host, String token) {
         return "pgbaton init --host " + host + ".example.org --join " + token;
@@ -102,6 +103,10 @@ record ControlPlane(DebianHosts hosts) {
 
         assertThat(hosts.run(host, "pgbaton join " + token + " --cluster " + cluster))
                 .contains("done: check that this node is the primary");
+        assertThat(hosts.fails(
+                        "control",
+                        "pgbaton cluster what-if " + cluster + " --failover-url https://control.example.org:8741"))
+                .contains("Another failover service instance owns");
     }
 
     /// Checks every service while `lost` is powered off, then boots it again. Call [#subscribe] first.
