@@ -34,7 +34,7 @@ public record RequestCheck(Situation situation, boolean rolling) {
                 .filter(node -> dependsOn(wish, node.node()) && lacksDescription(node))
                 .findFirst()
                 .map(node -> Feasibility.notYet("the agent of " + situation.name(node.node())
-                        + " has not reported its state yet; try again in a few seconds, or restart that agent"))
+                        + " has not reported its state yet; try again in a few seconds, or check that agent's log"))
                 .orElseGet(() -> check(wish));
     }
 
