@@ -139,9 +139,9 @@ class MinorUpdateTest {
         Instant opening = Instant.now().plus(Duration.ofMinutes(3)).truncatedTo(ChronoUnit.MINUTES);
         setWindow("*", Instant.now(), ZoneId.of("UTC"));
         setWindow(LATE_CLUSTERS, opening, ZoneId.of("Asia/Kolkata"));
-        assertThat(sandbox.succeeds("fleet restart --outdated --dry-run"))
+        eventually(() -> assertThat(sandbox.succeeds("fleet restart --outdated --dry-run"))
                 .containsPattern("billing: restart standby n2.*due .* Asia/Kolkata")
-                .containsPattern("orders: restart standby n2.*due now");
+                .containsPattern("orders: restart standby n2.*due now"));
         Map<NodePlan, Long> before = starts();
         fleet.plan()
                 .clusters()
