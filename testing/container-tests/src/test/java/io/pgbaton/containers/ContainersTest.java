@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,9 +115,8 @@ class ContainersTest {
 
         String primary = awaitNewPrimary("orders-1");
         Predicate<String> namesPrimary = subject -> subject.contains(primary);
-        await().atMost(TIMEOUT)
-                .until(() -> mailSubjects().stream().filter(namesPrimary).count()
-                        > earlier.stream().filter(namesPrimary).count());
+        poll().until(() -> mailSubjects().stream().filter(namesPrimary).count()
+                > earlier.stream().filter(namesPrimary).count());
         fleet.compose(START);
         awaitFollows("orders-1", primary);
     }
@@ -165,8 +165,7 @@ class ContainersTest {
 
     /// Waits until exactly one server accepts writes and it is not `old`, and returns it.
     private static String awaitNewPrimary(String old) {
-        return await().atMost(TIMEOUT)
-                .until(fleet::writable, writable -> writable.size() == 1 && !writable.contains(old))
+        return poll().until(fleet::writable, writable -> writable.size() == 1 && !writable.contains(old))
                 .getFirst();
     }
 
@@ -174,21 +173,25 @@ class ContainersTest {
     private static void awaitFollows(String old, String primary) {
         String table = "since_" + System.nanoTime();
         fleet.query(primary, "CREATE TABLE " + table + " AS SELECT 'written' AS word");
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(fleet.query(old, "SELECT word FROM " + table))
-                        .isEqualTo("written"));
+        poll().untilAsserted(() ->
+                assertThat(fleet.query(old, "SELECT word FROM " + table)).isEqualTo("written"));
         awaitHealthy();
-        assertThat(fleet.writable()).containsExactly(primary);
+        assertThat(fleet.writable())
+                .as(() -> fleet.compose("docker compose exec failover pgbaton cluster event orders --limit 40"))
+                .containsExactly(primary);
         // otherwise the next failover within ten minutes would wait for an operator
         ContainerFleet.run(
                 "docker exec " + fleet.container("failover") + " pgbaton cluster acknowledge --cluster orders");
     }
 
-    /// `cluster show` fails while there is any finding. Each poll starts a JVM, so the interval is long.
+    /// Every poll starts processes in the containers. Frequent polls take the CPU that a primary needs for its lease.
+    private static ConditionFactory poll() {
+        return await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(3));
+    }
+
+    /// `cluster show` fails while there is any finding.
     private static void awaitHealthy() {
-        await().atMost(TIMEOUT)
-                .pollInterval(Duration.ofSeconds(3))
-                .ignoreExceptions()
+        poll().ignoreExceptions()
                 .untilAsserted(() -> assertThat(fleet.compose(SHOW))
                         .contains("orders-1", "orders-2", "orders-3", "billing-1", "billing-2")
                         .doesNotContain("WARNING"));
