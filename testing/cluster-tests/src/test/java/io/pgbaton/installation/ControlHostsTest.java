@@ -18,8 +18,7 @@ class ControlHostsTest {
             "control2", "10.0.0.6",
             "control3", "10.0.0.7",
             "db1", "10.0.0.11",
-            "db2", "10.0.0.12",
-            "db3", "10.0.0.13");
+            "db2", "10.0.0.12");
 
     @Test
     @Tag("control-upgrade")
@@ -68,7 +67,16 @@ class ControlHostsTest {
             control.restartInTurn();
             control.restartKafkaWithOtherQuorum();
             control.losePowerTogether();
-            control.createClusterOfAnotherOwner("db3");
+        }
+    }
+
+    @Test
+    @Tag("control")
+    void clusterIsCreatedAfterTheControlHosts() throws IOException {
+        try (DebianHosts hosts = newHosts()) {
+            ControlPlane control = new ControlPlane(hosts);
+            control.installWithoutClusters();
+            control.createClusterOfAnotherOwner("db1");
         }
     }
 

@@ -47,6 +47,21 @@ record ControlPlane(DebianHosts hosts) {
         new OrdersCluster(hosts).startWriter();
     }
 
+    void installWithoutClusters() throws IOException {
+        hosts.create("control");
+        installOnNewHosts();
+        hosts.run("control", INSTALL + "; pgbaton init --host control.example.org");
+        joinNewHosts(hosts.run("control", "pgbaton -q control invite"));
+    }
+
+    private void joinNewHosts(String token) {
+        hosts.run("control2", join("control2", token));
+        // The first host restarts its monitor and notifier, and all hosts share this machine's CPUs.
+        hosts.eventually("control", "systemctl start pgbaton-renew; curl -fsk https://localhost:8742/q/health/ready");
+        hosts.run("control3", join("control3", token));
+        awaitRedundancy("control");
+    }
+
     void installOnNewHosts() throws IOException {
         for (String host : HOSTS.subList(1, 3)) {
             hosts.create(host);
@@ -70,12 +85,8 @@ record ControlPlane(DebianHosts hosts) {
                 "control2",
                 join("control2", token)
                         + " >log & timeout 120 sh -c 'until grep -q \"done: start Kafka\" log; do sleep 0.1; done'; kill -9 $!");
-        hosts.run("control2", join("control2", token));
-        // The first host restarts its monitor and notifier, and all hosts share this machine's CPUs.
-        hosts.eventually("control", "systemctl start pgbaton-renew; curl -fsk https://localhost:8742/q/health/ready");
-        hosts.run("control3", join("control3", token));
+        joinNewHosts(token);
 
-        awaitRedundancy("control");
         assertThat(hosts.run("control3", join("control3", token))).contains("already set up");
         assertThat(orders.state()).isEqualTo(before);
     }
