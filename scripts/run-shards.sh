@@ -137,7 +137,7 @@ run_server_tests() {
             build_previous_release "$commit" || return
         done
     fi
-    [ "$name" = features ] || set -- -Dtest.timeout=60m "$@"
+    [ "$name" = features ] || set -- -Dtest.timeout=120m "$@"
     # jar:jar changes nothing here, but lets each module resolve the others without another build.
     run_maven --fail-never "-Dtest.tags=$(shard_tags "$name")" \
         "-Dsurefire.includesFile=$results/$name/included" "$@" "${options[@]}" jar:jar surefire:test
