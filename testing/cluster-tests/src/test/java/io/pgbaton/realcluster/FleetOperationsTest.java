@@ -110,7 +110,7 @@ class FleetOperationsTest {
         assertThat(sandbox.succeeds(
                         "cluster config set orders work_mem=8MB shared_buffers=40MB max_files_per_process=900"))
                 .contains("work_mem: (not managed) -> '8MB'");
-        fleet.host(node(4)).start();
+        startWithCurrentView(node(4));
         eventually(() -> assertThat(onAll("SHOW shared_buffers")).containsExactly("32MB", "32MB", "32MB", "40MB"));
         assertThat(onAll("SHOW work_mem")).containsOnly("8MB");
         assertThat(pgbaton("cluster show orders").output())
@@ -128,6 +128,18 @@ class FleetOperationsTest {
         assertThat(onAll("SHOW shared_buffers")).containsOnly("32MB");
         assertThat(sandbox.view().isPrimary(new NodeId(1))).isTrue();
         assertThat(sandbox.succeeds("cluster config history orders")).contains("revision 2 ", "by admin");
+    }
+
+    /// An agent that cannot read Kafka within 3 s starts its server from its stored view (rule R1). That happens on a
+    /// busy machine, and the server then needs another start.
+    private static void startWithCurrentView(NodePlan node) throws Exception {
+        fleet.host(node).start();
+        eventually(() -> assertThat(sandbox.query(node, "SHOW work_mem")).containsExactly("8MB"));
+        String log = Files.readString(fleet.folder().agentLog(node));
+        if (log.lastIndexOf("Starting PostgreSQL") < log.lastIndexOf("Caught up with the decision log")) {
+            fleet.host(node).kill(FaultTarget.HOST);
+            fleet.host(node).start();
+        }
     }
 
     private static void valueThatPreventsStartStopsRestartAtFirstStandby() throws Exception {
