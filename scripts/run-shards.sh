@@ -95,14 +95,14 @@ train() {
 # Builds the packages of commit $1 in target/release-$1.
 build_previous_release() (
     previous_release=$1 previous_tree=$repository/target/release-$1
-    [ ! -e "$previous_tree/packaged" ] || exit 0
+    [ ! -e "$previous_tree/distribution/target/packaged" ] || exit 0
     say "building release $previous_release for the upgrade scenarios ..."
     rm -rf "$previous_tree"
     # A clone, because the build puts its commit into the version.
     { git clone -q --shared --no-checkout . "$previous_tree" && git -C "$previous_tree" checkout -q "$previous_release"; } ||
         refuse "the upgrade scenarios need commit $previous_release: run git fetch --unshallow"
     cd "$previous_tree" && run_maven -T2 -q -Dquick -Dmaven.test.skip -Ppackages -pl distribution -am package &&
-        train distribution/target/pgbaton-*/bin/pgbaton-aot && : >packaged
+        train distribution/target/pgbaton-*/bin/pgbaton-aot && : >distribution/target/packaged
 )
 
 # Trains the caches once per build and outside every test's timeout, if the shard uses the distribution.
