@@ -8,6 +8,7 @@ import io.pgbaton.agent.lease.LeaseClock;
 import io.pgbaton.agent.move.ClusterContext;
 import io.pgbaton.agent.move.MoveResult;
 import io.pgbaton.agent.move.ServerContext;
+import io.pgbaton.agent.postgres.wal.PartialSegments;
 import io.pgbaton.agent.report.Events;
 import io.pgbaton.agent.state.LeaseState;
 import io.pgbaton.contracts.EventKind;
@@ -15,6 +16,7 @@ import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.id.Lsn;
 import io.pgbaton.contracts.id.Term;
+import io.pgbaton.contracts.id.Timeline;
 import io.pgbaton.contracts.report.FreezeAnswer;
 import io.pgbaton.contracts.report.Role;
 import java.io.IOException;
@@ -308,6 +310,7 @@ public final class Promotion {
             ServerStatus status = observation.status();
             if (status != null) {
                 lineage.settle(status.wal().timeline());
+                restorePartialSegments(status.wal().timeline());
             }
             if (progress.called()) {
                 preparation.checkpointInBackground();
@@ -328,6 +331,17 @@ public final class Promotion {
                             Events.Content.succeeded("Primary in term " + command.term() + details, data));
             LOG.info("This node is the primary in term {} (server state: {})", command.term(), observation.state());
             return MoveResult.DONE;
+        }
+    }
+
+    /// The server already accepts writes, so a failure does not fail the promotion.
+    private void restorePartialSegments(Timeline timeline) {
+        try {
+            new PartialSegments(server.directory()).restoreFirstSegments(timeline);
+        } catch (IOException e) {
+            LOG.warn(
+                    "Failed to restore a partial WAL segment, so a lagging standby may need to be cloned: {}",
+                    ServerContext.oneLine(e));
         }
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The archive stays complete and the archiver keeps running when the primary changes (rules A1, A2).
+/// The archive stays complete and the archiver keeps running when the primary changes (rules A1 to A3).
 @RealCluster
 class ArchiveHandoverTest {
 
@@ -40,6 +40,39 @@ class ArchiveHandoverTest {
     @Tag("agent-long")
     void archivesBacklogOnOldestAndNewestVersion(int major, KafkaBroker broker) throws IOException {
         failOverAndSwitchBack(broker, PostgresBinaries.assumeVersion(major));
+    }
+
+    /// Rule A3. The standby is behind the start of a timeline that also ends in the same segment.
+    @ParameterizedTest
+    @ValueSource(ints = {13, 18})
+    @Tag("agent-long")
+    void standbyFollowsTwoPromotionsInOneSegment(int major, KafkaBroker broker) throws IOException {
+        try (TestCluster cluster = new TestCluster(broker, PostgresBinaries.assumeVersion(major))) {
+            PrimaryChanges changes = new PrimaryChanges(cluster);
+            TestNode first = cluster.node(1);
+            TestArchive archive = startArchiving(cluster, first);
+            TestNode second = cluster.standby(2);
+            fillSegment(first, 1);
+            changes.awaitCaughtUp(second, first);
+            second.killHost();
+            first.server.execute("INSERT INTO t VALUES (2)");
+
+            changes.promote(first, null, changes.crash(first));
+            String incomplete = first.server.query("SELECT pg_walfile_name(pg_current_wal_lsn())");
+            changes.promote(first, null, changes.crash(first));
+            second.startAgent();
+
+            second.awaitValue("SELECT count(*) FROM t", "2");
+            assertThat(second.log()).doesNotContain("has already removed the WAL");
+
+            first.disableWalRetention();
+            await("the copy to be recycled").atMost(TIMEOUT).until(() -> {
+                first.recycleWal();
+                return !first.hasSegment(incomplete);
+            });
+            archive.awaitArchived(first, List.of(incomplete + ".partial"));
+            assertThat(archive.file(incomplete)).doesNotExist();
+        }
     }
 
     private static void failOverAndSwitchBack(KafkaBroker broker, PostgresBinaries binaries) throws IOException {
