@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.Decision;
 import io.pgbaton.contracts.decision.Phase;
+import io.pgbaton.contracts.id.NodeId;
+import io.pgbaton.contracts.id.RequestId;
+import io.pgbaton.contracts.id.Term;
 import io.pgbaton.contracts.report.Role;
 import io.pgbaton.contracts.report.ServerState;
+import io.pgbaton.contracts.request.Request;
 import io.pgbaton.failover.script.ScriptedAgent;
 import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rule F5a: a primary that is lost before any standby has reached its timeline has WAL that no other node has.
 class LonePrimaryTest {
@@ -59,6 +65,18 @@ class LonePrimaryTest {
         old.silent = true;
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
+        return silenceCandidate();
+    }
+
+    private ScriptedAgent killSwitchoverTargetAgent() {
+        world.agents.values().forEach(agent -> agent.promotes = false);
+        assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
+                .isTrue();
+        world.get(1).startAsStandby();
+        return silenceCandidate();
+    }
+
+    private ScriptedAgent silenceCandidate() {
         ScriptedAgent next = world.get(world.view().primary().orElseThrow().value());
         next.silent = true;
         world.append(new Decision.Claim(
@@ -118,6 +136,31 @@ class LonePrimaryTest {
                         World.RULES.lease().plusSeconds(2)))
                 .isTrue();
         assertThat(world.isSteady(next.node.value())).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void switchoverWaitsForSilentTarget(boolean named) {
+        RequestId request = world.submit(new Request.Switchover(named ? new NodeId(2) : null));
+        ScriptedAgent next = killSwitchoverTargetAgent();
+        world.run(Duration.ofSeconds(2));
+        restart(next);
+        world.run(SOON);
+        assertThat(world.logged(Decision.Promote.class))
+                .filteredOn(promote -> promote.term().isAbove(new Term(1)))
+                .map(Decision.Promote::node)
+                .containsOnly(next.node);
+        assertThat(world.isSteady(next.node.value())).isTrue();
+        assertThat(world.resultOf(request).outcome().successful()).isTrue();
+    }
+
+    @Test
+    void switchoverWaitsAtMostOneLeaseForSilentTarget() {
+        world.submit(new Request.Switchover(new NodeId(2)));
+        killSwitchoverTargetAgent();
+        world.agents.values().forEach(each -> each.promotes = true);
+        assertThat(world.runUntil(() -> world.isSteady(1), World.RULES.lease().plusSeconds(2)))
+                .isTrue();
     }
 
     @Test

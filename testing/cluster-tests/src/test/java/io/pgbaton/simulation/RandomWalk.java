@@ -16,6 +16,7 @@ import io.pgbaton.simulation.faults.ModeChanges;
 import io.pgbaton.simulation.faults.Mutation;
 import io.pgbaton.simulation.faults.Operator;
 import io.pgbaton.simulation.faults.PrimaryLoss;
+import io.pgbaton.simulation.faults.SilentSuccessor;
 import io.pgbaton.simulation.faults.Standstill;
 import io.pgbaton.simulation.faults.SynchronousMinimum;
 import io.pgbaton.simulation.node.NodeDisk;
@@ -118,6 +119,10 @@ public final class RandomWalk {
             // a restored view can predate the window
             if (drill.isEmpty() && seed % 6 == 0 && !enabled.contains(Fault.KAFKA_DATA_LOST) && cluster.isHealthy()) {
                 awaitWindow(cluster, faults, shape);
+            }
+            if (drill.isEmpty() && seed % 4 == 2 && cluster.isHealthy()) {
+                new SilentSuccessor(cluster).run();
+                recover(cluster);
             }
         } catch (Violation violation) {
             wrong = String.valueOf(violation.getMessage());

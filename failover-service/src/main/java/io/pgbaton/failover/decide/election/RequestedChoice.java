@@ -165,7 +165,8 @@ final class RequestedChoice {
 
     private boolean isCandidateAwaited() {
         NodeId candidate = situation.primary();
-        return old.mayHaveOpenedTimeline(candidate) && situation.isReporting(candidate) && old.hasTimeLeft(candidate);
+        return old.mayHaveOpenedTimeline(candidate)
+                && (situation.isReporting(candidate) ? old.hasTimeLeft(candidate) : old.isAwaited());
     }
 
     private void promote(RankingResult ranking, Reason reason) {

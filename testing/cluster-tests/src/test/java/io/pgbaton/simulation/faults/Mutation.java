@@ -210,6 +210,8 @@ public enum Mutation {
     EARLIER_PROCESS_IGNORED,
     /// E1: a candidate does not report how far it has copied, so the service does not know who shares its history.
     PROMISE_NOT_REPEATED,
+    /// E1: the election after a failed promotion is backdated by a lease, so it does not wait for a silent candidate.
+    SILENT_CANDIDATE_NOT_AWAITED,
     /// E2: an agent does not report that its data directory was replaced.
     REPLACEMENT_NOT_REPORTED,
     /// E2: the leader of a standby cluster connects to its source under its node name.

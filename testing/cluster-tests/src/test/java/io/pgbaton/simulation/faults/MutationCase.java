@@ -108,6 +108,7 @@ public record MutationCase(Set<Mutation> without, Optional<Drill> drill, int see
             new MutationCase(
                     Set.of(Mutation.REPLAY_POSITION_TRUSTED), Optional.of(Drill.EARLIER_CONFIRMER_RESTARTS), 10),
             new MutationCase(Set.of(Mutation.NO_COPY_FROM_STANDBYS), Optional.empty(), 150),
+            new MutationCase(Set.of(Mutation.SILENT_CANDIDATE_NOT_AWAITED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.REPLAY_IGNORED), Optional.empty(), 150),
             new MutationCase(Set.of(Mutation.EARLIER_PROCESS_IGNORED), Optional.of(Drill.CONFIRMER_REVERTED), 10),
             new MutationCase(Set.of(Mutation.PROMISE_NOT_REPEATED), Optional.of(Drill.SUCCESSOR_LOST_ALONE), 10),

@@ -1,7 +1,9 @@
 package io.pgbaton.simulation.service;
 
+import io.pgbaton.contracts.Reason;
 import io.pgbaton.contracts.decision.ClusterView;
 import io.pgbaton.contracts.decision.Decision;
+import io.pgbaton.contracts.decision.Phase;
 import io.pgbaton.contracts.id.ClusterId;
 import io.pgbaton.contracts.id.NodeId;
 import io.pgbaton.contracts.report.Heartbeat;
@@ -220,7 +222,14 @@ public final class SimulatedService {
         if (mutations.has(Mutation.LATE_HEARTBEAT_RESTARTS) && isLateHeartbeat(run, inbound, at)) {
             run.read(inbound, at);
         }
-        run.read(inbound, at);
+        boolean backdated = mutations.has(Mutation.SILENT_CANDIDATE_NOT_AWAITED) && followsFailedPromotion(inbound);
+        run.read(inbound, backdated ? at.plus(rules.lease().negated()) : at);
+    }
+
+    private static boolean followsFailedPromotion(Inbound inbound) {
+        return inbound instanceof Inbound.DecisionIn(int _, Decision.ViewChanged changed, var _)
+                && changed.view().phase() instanceof Phase.Freezing freezing
+                && freezing.cause() == Reason.PROMOTION_TIMED_OUT;
     }
 
     private static boolean isLateHeartbeat(DecisionLoop run, Inbound inbound, MonotonicTime at) {
