@@ -24,7 +24,7 @@ record LonePrimary(Situation situation, Phase.Freezing freezing, FreezeAnswers a
     /// Whether the view's primary has not responded, may be alone on its timeline and is about to return.
     boolean isAwaited() {
         NodeId last = situation.primary();
-        return !answers.promised().isEmpty()
+        return (!answers.promised().isEmpty() || answers.hasPromised(WalLoss.lastPrimary(situation)))
                 && !answers.hasPromised(last)
                 && mayChooseAloneAgain()
                 && !situation.of(last).isDuplicate(situation.moment())
