@@ -48,7 +48,7 @@ class TailRescueTest {
             assertThat(older.body()).contains("this node's WAL ends on timeline " + (round + 1));
             cluster.freeze(true, 1);
             cluster.promote(standby.id.value(), primary);
-            assertThat(cluster.awaitEvent(standby.id.value(), EventKind.STANDBY_PROMOTE)
+            assertThat(cluster.awaitEvent(standby.id.value(), EventKind.STANDBY_PROMOTE, "in term " + term.next())
                             .data())
                     .containsKey("tail_bytes");
             // the repeated promise shows the failover service where the new timeline starts

@@ -428,17 +428,25 @@ final class TestCluster implements AutoCloseable {
         return kafka.described(new NodeId(number));
     }
 
+    /// Returns the node's first event of this kind. Which event is the latest would depend on timing.
     ClusterEvent.Outcome awaitEvent(int number, EventKind kind) {
         await(kind.name()).atMost(TIMEOUT).until(() -> !events(number, kind).isEmpty());
-        return events(number, kind).getLast().outcome();
+        return events(number, kind).getFirst().outcome();
     }
 
-    /// Waits for an event whose details contain `text`.
-    void awaitEvent(int number, EventKind kind, String text) {
+    /// Returns the node's first event of this kind whose details contain `text`.
+    ClusterEvent.Outcome awaitEvent(int number, EventKind kind, String text) {
+        Predicate<ClusterEvent.Outcome> matches = outcome -> outcome.details().contains(text);
         await(text)
                 .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(events(number, kind))
-                        .anyMatch(event -> event.outcome().details().contains(text)));
+                        .map(ClusterEvent::outcome)
+                        .anyMatch(matches));
+        return events(number, kind).stream()
+                .map(ClusterEvent::outcome)
+                .filter(matches)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// Returns the events deduplicated by ID, as consumers see them. A repeated event keeps its ID.
