@@ -16,6 +16,7 @@ import io.pgbaton.failover.script.World;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rule F5a: a primary that is lost before any standby has reached its timeline has WAL that no other node has.
@@ -23,7 +24,7 @@ class LonePrimaryTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);
 
-    private final World world = World.ofNodes(3);
+    private World world = World.ofNodes(3);
 
     /// Kills the new primary's agent during the promotion. The restarted agent must release the lease before it has
     /// queried the server.
@@ -68,7 +69,8 @@ class LonePrimaryTest {
         return silenceCandidate();
     }
 
-    private ScriptedAgent killSwitchoverTargetAgent() {
+    /// Kills the candidate's agent while the old primary runs as a standby.
+    private ScriptedAgent killSuccessorAgent() {
         world.agents.values().forEach(agent -> agent.promotes = false);
         assertThat(world.runUntil(() -> world.phase() instanceof Phase.Promoting, SOON))
                 .isTrue();
@@ -139,10 +141,23 @@ class LonePrimaryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void switchoverWaitsForSilentTarget(boolean named) {
+    @CsvSource({"2, false", "2, true", "3, false", "3, true"})
+    void switchoverWaitsForSilentTarget(int nodes, boolean named) {
+        world = World.ofNodes(nodes);
         RequestId request = world.submit(new Request.Switchover(named ? new NodeId(2) : null));
-        ScriptedAgent next = killSwitchoverTargetAgent();
+        assertOnlyPromotedNodeAfterRestart(killSuccessorAgent());
+        assertThat(world.resultOf(request).outcome().successful()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void failoverWaitsForSilentCandidateAlthoughOldPrimaryIsBack(int nodes) {
+        world = World.ofNodes(nodes);
+        world.get(1).crash();
+        assertOnlyPromotedNodeAfterRestart(killSuccessorAgent());
+    }
+
+    private void assertOnlyPromotedNodeAfterRestart(ScriptedAgent next) {
         world.run(Duration.ofSeconds(2));
         restart(next);
         world.run(SOON);
@@ -151,13 +166,14 @@ class LonePrimaryTest {
                 .map(Decision.Promote::node)
                 .containsOnly(next.node);
         assertThat(world.isSteady(next.node.value())).isTrue();
-        assertThat(world.resultOf(request).outcome().successful()).isTrue();
     }
 
-    @Test
-    void switchoverWaitsAtMostOneLeaseForSilentTarget() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void switchoverWaitsAtMostOneLeaseForSilentTarget(int nodes) {
+        world = World.ofNodes(nodes);
         world.submit(new Request.Switchover(new NodeId(2)));
-        killSwitchoverTargetAgent();
+        killSuccessorAgent();
         world.agents.values().forEach(each -> each.promotes = true);
         assertThat(world.runUntil(() -> world.isSteady(1), World.RULES.lease().plusSeconds(2)))
                 .isTrue();
