@@ -54,6 +54,16 @@ public final class FailoverApi {
         return http.get("/api/v1/clusters/" + cluster + "/view", ClusterView.class);
     }
 
+    /// Whether `cluster` has a primary whose promotion the service has confirmed. False if the service does not
+    /// respond.
+    public boolean isSteady(ClusterPlan cluster) {
+        try {
+            return view(cluster.name()).phase() instanceof Phase.Steady;
+        } catch (FleetException _) {
+            return false;
+        }
+    }
+
     /// Whether automatic failover of `cluster` is armed: every standby that may be promoted is electable, the
     /// primary has acknowledged that, and every witness has a vote. False if the service does not respond.
     public boolean isArmed(ClusterPlan cluster) {

@@ -19,6 +19,7 @@ import io.pgbaton.fleet.plan.ServiceKind;
 import io.pgbaton.fleet.process.ProgressWatch;
 import io.pgbaton.fleet.process.TestDirectories;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,12 @@ final class StartupWatch {
 
     /// A login with TLS and SCRAM takes seconds on a busy machine.
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
+
+    /// The SQL states `duplicate_object` and `duplicate_database`.
+    private static final List<String> ALREADY_EXISTS = List.of("42710", "42P04");
+
+    /// The prefixes of the SQL states for a lost connection, a server that starts or stops, and a standby.
+    private static final List<String> NOT_WRITABLE = List.of("08", "57P", "25006");
 
     private final Fleet fleet;
     private final FleetPrograms programs;
@@ -72,17 +79,16 @@ final class StartupWatch {
         long begin = System.nanoTime();
         NodePlan primary = cluster.firstPrimary();
         submitUntilAccepted(primary, new Request.RegisterPrimary(new NodeId(primary.number())));
-        await(primary, "accepts writes", () -> servers.primaryOf(cluster).isPresent());
+        FailoverApi failover = new FailoverApi(fleet.login());
+        // Until its promotion is confirmed, the primary loses its lease whenever Kafka is slow (rule L9).
+        await(primary, "is the confirmed primary", () -> failover.isSteady(cluster));
         for (NodePlan standby : cluster.firstStandbys()) {
             submitUntilAccepted(standby, new Request.CloneStandby(new NodeId(standby.number())));
         }
-        servers.execute(
+        create(
                 primary,
-                "postgres",
-                List.of(
-                        "CREATE ROLE " + Secrets.APP + " LOGIN PASSWORD '"
-                                + fleet.secrets().app() + "'",
-                        "CREATE DATABASE " + Secrets.APP + " OWNER " + Secrets.APP));
+                "ROLE " + Secrets.APP + " LOGIN PASSWORD '" + fleet.secrets().app() + "'");
+        create(primary, "DATABASE " + Secrets.APP + " OWNER " + Secrets.APP);
         for (NodePlan standby : cluster.firstStandbys()) {
             await(
                     standby,
@@ -92,12 +98,30 @@ final class StartupWatch {
                             .isPresent());
         }
         await(primary, "has all its standbys", () -> servers.isFullyStreaming(cluster));
-        FailoverApi failover = new FailoverApi(fleet.login());
         await(primary, "has automatic failover armed", () -> failover.isArmed(cluster));
         console.done(
                 "cluster " + cluster.name() + ": " + primary.name() + " is primary, "
                         + cluster.firstStandbys().size() + " streaming",
                 (System.nanoTime() - begin) / 1_000_000);
+    }
+
+    /// Creates `object`, and retries while the server is restarting. An interrupted attempt may have committed.
+    private void create(NodePlan primary, String object) {
+        await(primary, "accepts writes", () -> {
+            try {
+                servers.execute(primary, "postgres", List.of("CREATE " + object));
+                return true;
+            } catch (FleetException e) {
+                String state = e.getCause() instanceof SQLException cause ? String.valueOf(cause.getSQLState()) : "";
+                if (ALREADY_EXISTS.contains(state)) {
+                    return true;
+                }
+                if (NOT_WRITABLE.stream().anyMatch(state::startsWith)) {
+                    return false;
+                }
+                throw e;
+            }
+        });
     }
 
     void awaitHealthyInMonitor() {
