@@ -9,10 +9,12 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// Runs work in a transaction. Concurrency is limited so that a burst of thousands of completed deliveries cannot
-/// exhaust the pool. After a connection failure, other callers briefly fail fast.
+/// exhaust the pool. After a connection failure, other callers briefly fail fast. A transaction that PostgreSQL aborts
+/// to end a deadlock is repeated, because the database is still available.
 public final class Database {
 
     private static final int MAX_CONCURRENCY = 4;
+    private static final int MAX_ATTEMPTS = 3;
     private static final Duration FAIL_FAST_PERIOD = Duration.ofMillis(500);
 
     private final DataSource source;
@@ -42,7 +44,7 @@ public final class Database {
             if (known != null && System.nanoTime() - known.nanoTime < FAIL_FAST_PERIOD.toNanos()) {
                 throw known.cause;
             }
-            return run(work);
+            return runWithRetries(work);
         } catch (DeliveryLogException e) {
             if (!e.isRowRejected() && (outage == null || !e.equals(outage.cause))) {
                 outage = new Outage(e, System.nanoTime());
@@ -50,6 +52,18 @@ public final class Database {
             throw e;
         } finally {
             permits.release();
+        }
+    }
+
+    private <T> T runWithRetries(Work<T> work) throws DeliveryLogException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return run(work);
+            } catch (DeliveryLogException e) {
+                if (!e.isDeadlock() || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -18,6 +18,10 @@ public final class DeliveryLogException extends Exception {
                 && (e.getSQLState().startsWith("22") || e.getSQLState().startsWith("23"));
     }
 
+    boolean isDeadlock() {
+        return getCause() instanceof SQLException e && "40P01".equals(e.getSQLState());
+    }
+
     private static String firstLine(Exception cause) {
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return message.lines().findFirst().orElse("unknown error");
