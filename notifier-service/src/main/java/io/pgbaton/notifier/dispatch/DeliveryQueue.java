@@ -75,6 +75,11 @@ public final class DeliveryQueue {
         return true;
     }
 
+    /// Adds the deliveries in one step, so that none is attempted before an earlier one has been added.
+    synchronized void addAll(List<QueuedDelivery> deliveries) {
+        deliveries.forEach(this::add);
+    }
+
     /// Returns the deliveries that can be attempted now and marks them as in flight.
     synchronized List<QueuedDelivery> takeDue(Instant now) {
         while (!timers.isEmpty() && !timers.element().at.isAfter(now)) {

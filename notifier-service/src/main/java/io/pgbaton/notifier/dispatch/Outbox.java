@@ -115,7 +115,7 @@ public final class Outbox {
         ReceivedRecord local = new ReceivedRecord(new EventPosition(-1, now.toEpochMilli()), Optional.of(event));
         List<QueuedDelivery> planned = plan.of(List.of(local), now).getFirst();
         deliveryLog.open(planned, List.of());
-        planned.forEach(queue::add);
+        queue.addAll(planned);
     }
 
     /// Whether events have waited in Kafka too long because of a slow receiver or a lack of progress, not merely
@@ -162,7 +162,7 @@ public final class Outbox {
         deferred.stream()
                 .filter(queued -> queued.isDue(now.plus(HORIZON)))
                 .forEach(queued -> queue.older().mark(queued.delivery().target()));
-        immediate.forEach(queue::add);
+        queue.addAll(immediate);
         records.subList(0, taken).forEach(received -> offsetTracker.read(received.position(), Set.of(), now));
         return taken;
     }
@@ -189,7 +189,7 @@ public final class Outbox {
                     records.get(held).position(),
                     queuedDeliveries.stream().map(QueuedDelivery::id).collect(Collectors.toSet()),
                     now);
-            queuedDeliveries.forEach(queue::add);
+            queue.addAll(queuedDeliveries);
             held++;
         }
         return held;
@@ -203,7 +203,7 @@ public final class Outbox {
         if (deliveryLog.open(List.of(), waiting) && deliveryLog.release(waiting)) {
             waiting.forEach(this::settle);
         } else {
-            waiting.forEach(queue::add);
+            queue.addAll(waiting);
         }
     }
 
@@ -222,7 +222,7 @@ public final class Outbox {
         }
         Map<ReceiverId, Long> known = queue.older().snapshot();
         List<QueuedDelivery> claimed = deliveryLog.claim(capacity, now.plus(HORIZON), skipped);
-        claimed.forEach(queue::add);
+        queue.addAll(claimed);
         hasMoreInLog = claimed.size() == capacity;
         if (hasMoreInLog) {
             claimed.forEach(queued -> queue.older().mark(queued.delivery().target()));

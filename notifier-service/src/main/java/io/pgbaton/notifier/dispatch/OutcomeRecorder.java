@@ -155,7 +155,7 @@ public final class OutcomeRecorder {
         if (stores.deliveryLog.open(List.of(), waiting) && stores.deliveryLog.release(waiting)) {
             waiting.forEach(this::settle);
         } else {
-            waiting.forEach(queue::add);
+            queue.addAll(waiting);
         }
     }
 

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryQueueTest {
@@ -54,6 +56,21 @@ class DeliveryQueueTest {
         assertThat(queue.takeDue(NOW)).isEmpty();
         queue.done(first);
         assertThat(queue.takeDue(NOW)).containsExactly(second);
+    }
+
+    @Test
+    void sendsNoDeliveryOfABatchBeforeAllAreQueued() {
+        List<QueuedDelivery> inOrder = LongStream.range(0, 20_000)
+                .mapToObj(offset -> queued("orders", HOOK, offset))
+                .toList();
+
+        var _ = CompletableFuture.runAsync(() -> queue.addAll(inOrder.reversed()));
+        List<QueuedDelivery> taken = List.of();
+        while (taken.isEmpty()) {
+            taken = queue.takeDue(NOW);
+        }
+
+        assertThat(taken).containsExactly(inOrder.getFirst());
     }
 
     @Test
