@@ -13,6 +13,7 @@ import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.junit.UniqueName;
 import io.pgbaton.fleet.kafka.KafkaBroker;
 import io.pgbaton.fleet.postgres.PostgresServer;
+import io.pgbaton.fleet.process.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +56,11 @@ class KilledNotifiersTest {
 
     @TempDir
     private Path directory;
+
+    @AfterEach
+    void keepLogs() {
+        TestDirectories.keepLogs(directory);
+    }
 
     /// Returns repeated failovers for each cluster, plus two events that the receiver rejects.
     private List<ClusterEvent> events() {
