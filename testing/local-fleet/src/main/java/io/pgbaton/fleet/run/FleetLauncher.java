@@ -91,7 +91,7 @@ public final class FleetLauncher {
         Preflight.requireSpace(plan, folder.root());
         Fleet fleet = new Fleet(folder, plan, Secrets.generate(), user, options);
         fleet.state().write(StateFile.fresh(plan));
-        Thread cleanup = new Thread(() -> FleetShutdown.of(folder).killAll(), "cleanup");
+        Thread cleanup = new Thread(() -> killUnlessRemoved(folder), "cleanup");
         Runtime.getRuntime().addShutdownHook(cleanup);
         options.prepareDirectory().accept(folder);
         fleet.secrets().write(folder);
@@ -99,6 +99,13 @@ public final class FleetLauncher {
         fleet.state().update(state -> state.completed());
         Runtime.getRuntime().removeShutdownHook(cleanup);
         return fleet;
+    }
+
+    /// After a failed start, the caller may already have stopped the fleet and deleted its directory.
+    private static void killUnlessRemoved(FleetDirectory folder) {
+        if (Files.exists(folder.state())) {
+            FleetShutdown.of(folder).killAll();
+        }
     }
 
     private void startBrokerOnly() {
