@@ -13,12 +13,15 @@ import io.pgbaton.notifier.route.NotificationVerdict;
 import io.pgbaton.notifier.route.Routing;
 import io.pgbaton.notifier.route.SuppressionPolicy;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Decides whether a due delivery is sent, postponed or suppressed, given its incident, the silences and the routing.
 record DeliveryEvaluator(IncidentTracker incidents, SilenceTracker silences, Supplier<Routing> routing, Clock clock) {
+
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
 
     /// Whether the delivery becomes a line in a digest instead of a separate message.
     boolean belongsInDigest(Delivery delivery) {
@@ -54,7 +57,7 @@ record DeliveryEvaluator(IncidentTracker incidents, SilenceTracker silences, Sup
                 && context.incident()
                         .filter(incident -> incidents.isStale(incident, now))
                         .isPresent()) {
-            return new NotificationVerdict.Postpone(now.plusSeconds(30), "inhibited by " + IncidentKey.KAFKA);
+            return new NotificationVerdict.Postpone(now.plus(RECHECK_INTERVAL), "inhibited by " + IncidentKey.KAFKA);
         }
         // A periodic resend may have fired the alert, and resolving an alert that is not firing is harmless.
         boolean reminded = delivery.target().needsPeriodicResend()
@@ -70,6 +73,10 @@ record DeliveryEvaluator(IncidentTracker incidents, SilenceTracker silences, Sup
         Instant activeFrom = routing.get().nextActiveTime(delivery, now);
         boolean pages = !(delivery.target().isPagingService()
                 && delivery.notice().transition().isAcknowledgedOrResolved());
+        if (!pages && context.superseded()) {
+            // A paging service identifies an alert by the incident's key, so this would close the later alert.
+            return new NotificationVerdict.Postpone(now.plus(RECHECK_INTERVAL), "a later incident is unresolved");
+        }
         if (activeFrom.isAfter(now) && delivery.target().isHumanFacing() && pages) {
             return new NotificationVerdict.Postpone(
                     activeFrom, "outside the active hours of " + delivery.subscription());

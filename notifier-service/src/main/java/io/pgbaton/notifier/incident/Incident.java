@@ -39,6 +39,14 @@ public record Incident(String id, IncidentKey key, Status status, Timeline timel
         return status == Status.RESOLVED;
     }
 
+    /// Whether this incident is an unresolved recurrence of the resolved incident `earlier`.
+    public boolean supersedes(Incident earlier) {
+        return key.equals(earlier.key)
+                && earlier.isResolved()
+                && !isResolved()
+                && !timeline.since().isBefore(earlier.timeline.since());
+    }
+
     public boolean is(IncidentKind kind) {
         return key.what().equals(kind.wireName());
     }

@@ -18,7 +18,8 @@ public record IncidentRules(Duration grace, Duration settle) {
     /// The classified event and the updated incident, which is empty if no incident changed.
     public record Step(Notice notice, Optional<Incident> incident) {}
 
-    /// Applies an event, classified without context, to `known`, the latest incident with the same key.
+    /// Applies an event, classified without context, to `known`. That is the latest incident with the same key, or
+    /// the incident to which an event that is read again was applied.
     public Step apply(Notice incoming, Optional<Incident> known, EventPosition position, Instant now) {
         Incident incident = known.orElse(null);
         Notice notice = incident == null || (incident.isResolved() && isSettled(incident, now))
@@ -39,7 +40,7 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     /// Compares partitions too, because a cluster's events can move when partitions are added.
-    static boolean isAlreadyApplied(EventPosition position, Incident incident) {
+    public static boolean isAlreadyApplied(EventPosition position, Incident incident) {
         EventPosition known = incident.timeline().lastPosition();
         return position.partition() == known.partition() && position.offset() <= known.offset();
     }

@@ -48,6 +48,15 @@ public final class IncidentTable {
             WHERE i.bus_partition <> excluded.bus_partition OR i.bus_offset < excluded.bus_offset
             """;
 
+    /// The events of one batch have the same time, so only the position shows that an incident opened later.
+    private static final String RESOLVE_EARLIER = """
+            UPDATE notifier.incidents i SET status = 'resolved', over = r.over, changed = now()
+            FROM notifier.incidents r
+            WHERE r.id = ANY (?) AND (i.cluster, i.what, i.about) = (r.cluster, r.what, r.about)
+              AND i.status <> 'resolved' AND i.since <= r.over
+              AND NOT (i.bus_partition = r.bus_partition AND i.bus_offset > r.bus_offset)
+            """;
+
     /// Five minutes is longer than a resolved incident can inhibit another.
     private static final String OPEN_OR_RECENT = "(status <> 'resolved' OR changed > now() - interval '5 minutes')";
 
@@ -68,6 +77,14 @@ public final class IncidentTable {
                 SELECT DISTINCT ON (cluster, what, about) * FROM notifier.incidents WHERE cluster = ANY (?)
                 ORDER BY cluster, what, about, since DESC, bus_offset DESC
                 """, Arrays.asList(clusters));
+    }
+
+    /// Returns the incidents in these clusters whose last event is at `offset` or later, in any partition.
+    List<Incident> changedFrom(long offset, Collection<ClusterId> clusters) throws DeliveryLogException {
+        return select(
+                "SELECT * FROM notifier.incidents WHERE cluster = ANY (?) AND bus_offset >= ?",
+                Sql.array("text", clusters, ClusterId::name),
+                offset);
     }
 
     /// Returns the unacknowledged open incidents that this receiver was notified of.
@@ -155,23 +172,20 @@ public final class IncidentTable {
                     add(upsert, incident);
                 }
                 int saved = upsert.executeBatch().length;
-                for (Incident incident : incidents) {
-                    if (incident.key().equals(IncidentKey.KAFKA) && incident.isResolved()) {
-                        resolveDuplicates(connection, incident);
-                    }
-                }
+                resolveEarlier(
+                        connection,
+                        incidents.stream().filter(Incident::isResolved).toList());
                 return saved;
             }
         });
     }
 
-    /// Instances that detect a Kafka outage at the same time, or without the database, each open an incident.
-    private static void resolveDuplicates(Connection connection, Incident resolved) throws SQLException {
-        Sql.of("""
-        UPDATE notifier.incidents i SET status = 'resolved', over = r.over, changed = now()
-        FROM notifier.incidents r
-        WHERE r.id = ? AND i.cluster = r.cluster AND i.what = r.what AND i.status <> 'resolved' AND i.since <= r.over
-        """, resolved.id()).update(connection);
+    /// Resolves the earlier incidents with the same keys, which no later event can reach. An instance that works
+    /// without the database can open a second incident. So can two instances that detect the same Kafka outage.
+    private static void resolveEarlier(Connection connection, List<Incident> resolved) throws SQLException {
+        if (!resolved.isEmpty()) {
+            Sql.of(RESOLVE_EARLIER, Sql.array("text", resolved, Incident::id)).update(connection);
+        }
     }
 
     /// Deletes a batch of incidents resolved more than `retention` ago, and orphaned grouped-alert rows.

@@ -22,6 +22,9 @@ import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Tracks incidents. The table is authoritative, because another instance may have updated a cluster's incidents.
 /// During a database outage the tracker works from its cache and saves the changes afterwards.
@@ -39,11 +43,13 @@ public final class IncidentTracker {
     private final IncidentTable table;
     private final IncidentRules rules;
     private final BufferedDeliveryLog deliveryLog;
-    private final Map<IncidentKey, Incident> unsaved = new HashMap<>();
+    /// The changed incidents by ID. Several can have the same key, if one was resolved and the next one opened.
+    private final Map<String, Incident> unsaved = new HashMap<>();
+    /// The latest incident for each key.
     private final Map<IncidentKey, Incident> cache = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<IncidentKey, Incident> eldest) {
-            return size() > MAX_CACHED && !unsaved.containsKey(eldest.getKey());
+            return size() > MAX_CACHED && !unsaved.containsKey(eldest.getValue().id());
         }
     };
 
@@ -53,33 +59,57 @@ public final class IncidentTracker {
         this.deliveryLog = deliveryLog;
     }
 
-    /// The state of an incident and of its cluster's other incidents when a delivery is due.
-    public record IncidentContext(Optional<Incident> incident, List<Incident> others, boolean notified) {}
+    /// The state of an incident and of its cluster's other incidents when a delivery is due. The incident is
+    /// `superseded` if the receiver was notified of a later one with the same key, which is still unresolved.
+    public record IncidentContext(
+            Optional<Incident> incident, List<Incident> others, boolean notified, boolean superseded) {}
 
     /// An event's effect on its own incident, and the resolutions of other incidents that it implies.
     public record ClassifiedEvent(Notice notice, List<Notice> resolutions) {}
 
     /// Classifies the events in order. Re-reading an event gives the same result.
     public synchronized List<ClassifiedEvent> read(List<ReceivedRecord> records, ClusterLabels labels, Instant now) {
-        refresh(records.stream()
-                .flatMap(received -> received.event().stream())
-                .map(ClusterEvent::cluster)
-                .collect(Collectors.toSet()));
+        Map<ClusterId, EventPosition> firstPositions = new HashMap<>();
+        for (ReceivedRecord received : records) {
+            received.event().ifPresent(event -> firstPositions.putIfAbsent(event.cluster(), received.position()));
+        }
+        List<Incident> applied = alreadyApplied(firstPositions, refresh(firstPositions.keySet()));
         List<ClassifiedEvent> classified = new ArrayList<>();
         for (ReceivedRecord received : records) {
             received.event()
-                    .ifPresent(
-                            event -> classified.add(classify(initialNotice(event, labels), received.position(), now)));
+                    .ifPresent(event ->
+                            classified.add(classify(initialNotice(event, labels), received.position(), applied, now)));
         }
         save();
         return classified;
     }
 
-    private ClassifiedEvent classify(Notice initialNotice, EventPosition position, Instant now) {
-        Notice notice = read(initialNotice, position, now);
+    /// Returns the stored incidents that may already contain events of a batch, given each cluster's first position
+    /// in it. For a batch of new events, this needs no query.
+    private List<Incident> alreadyApplied(Map<ClusterId, EventPosition> firstPositions, List<Incident> latest) {
+        Map<ClusterId, Long> offsets = new HashMap<>();
+        for (Incident incident : latest) {
+            EventPosition first = firstPositions.get(incident.key().cluster());
+            if (first != null && IncidentRules.isAlreadyApplied(first, incident)) {
+                offsets.put(incident.key().cluster(), first.offset());
+            }
+        }
+        try {
+            return offsets.isEmpty()
+                    ? List.of()
+                    : table.changedFrom(Collections.min(offsets.values()), offsets.keySet());
+        } catch (DeliveryLogException e) {
+            deliveryLog.markUnavailable(e);
+            return List.of();
+        }
+    }
+
+    private ClassifiedEvent classify(
+            Notice initialNotice, EventPosition position, List<Incident> applied, Instant now) {
+        Notice notice = read(initialNotice, position, applied, now);
         List<Notice> resolutions = new ArrayList<>();
         for (Notice resolution : ImpliedResolutions.of(initialNotice.event(), position, cache.values())) {
-            resolutions.add(read(resolution, position, now));
+            resolutions.add(read(resolution, position, applied, now));
         }
         return new ClassifiedEvent(notice, resolutions);
     }
@@ -92,30 +122,56 @@ public final class IncidentTracker {
                 : initialNotice;
     }
 
-    private Notice read(Notice initialNotice, EventPosition position, Instant now) {
+    private Notice read(Notice initialNotice, EventPosition position, List<Incident> applied, Instant now) {
         IncidentRules.Step step =
-                rules.apply(initialNotice, Optional.ofNullable(cache.get(initialNotice.key())), position, now);
-        step.incident().ifPresent(incident -> {
-            unsaved.put(incident.key(), incident);
-            cache.put(incident.key(), incident);
-        });
+                rules.apply(initialNotice, incidentAt(initialNotice.key(), position, applied), position, now);
+        step.incident().ifPresent(this::remember);
         // Without the table an incident may be open but unknown, so paging services must still get the resolution.
         boolean stateUnknown = step.notice().transition() == IncidentTransition.PASSES && !deliveryLog.isAvailable();
         return stateUnknown ? initialNotice : step.notice();
     }
 
-    private void refresh(Set<ClusterId> clusters) {
+    private void remember(Incident changed) {
+        Incident previous = cache.get(changed.key());
+        if (previous != null && unsaved.size() >= MAX_CACHED) {
+            // Bounds the memory in a long outage. If the table has that incident, the next resolution also ends it.
+            unsaved.remove(previous.id());
+        }
+        unsaved.put(changed.id(), changed);
+        cache.put(changed.key(), changed);
+    }
+
+    /// Returns the incident to which an event was applied, or the latest one for a new event. Instances order their
+    /// deliveries by incident, so an event that is read again must not move to a later one.
+    private Optional<Incident> incidentAt(IncidentKey key, EventPosition position, List<Incident> applied) {
+        Incident latest = cache.get(key);
+        if (latest == null || !IncidentRules.isAlreadyApplied(position, latest)) {
+            return Optional.ofNullable(latest);
+        }
+        return Stream.of(List.of(latest), unsaved.values(), applied)
+                .flatMap(Collection::stream)
+                .filter(incident -> incident.key().equals(key) && IncidentRules.isAlreadyApplied(position, incident))
+                .min(Comparator.comparingLong(
+                        incident -> incident.timeline().lastPosition().offset()));
+    }
+
+    /// Updates the cache and returns the latest stored incidents of the clusters.
+    private List<Incident> refresh(Set<ClusterId> clusters) {
         if (clusters.isEmpty() || !deliveryLog.isAvailable()) {
-            return;
+            return List.of();
         }
         try {
-            for (Incident incident : table.latest(clusters)) {
-                if (!unsaved.containsKey(incident.key())) {
-                    cache.put(incident.key(), incident);
-                }
+            List<Incident> latest = table.latest(clusters);
+            for (Incident incident : latest) {
+                cache.merge(
+                        incident.key(),
+                        incident,
+                        (cached, stored) -> unsaved.containsKey(cached.id()) ? cached : stored);
             }
+            return latest;
         } catch (DeliveryLogException e) {
             deliveryLog.markUnavailable(e);
+            return List.of();
         }
     }
 
@@ -169,7 +225,10 @@ public final class IncidentTracker {
                         .filter(other ->
                                 !isFinding || notified.contains(other.id()) || InhibitionRules.isReboot(other, now))
                         .toList(),
-                notified.contains(id));
+                notified.contains(id),
+                subject.filter(earlier -> incidents.stream()
+                                .anyMatch(other -> notified.contains(other.id()) && other.supersedes(earlier)))
+                        .isPresent());
     }
 
     /// Returns when the first regular receiver of an escalating subscription was notified, or `MAX` if none has

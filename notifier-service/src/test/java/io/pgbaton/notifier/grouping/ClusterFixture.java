@@ -53,6 +53,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// are read back from the delivery log, so they carry only what a row stores.
 final class ClusterFixture {
 
+    private static final IncidentRules RULES = new IncidentRules(Duration.ZERO, Duration.ZERO);
+
     final String name = UniqueName.startingWith("c");
     final List<Delivery> sent = new CopyOnWriteArrayList<>();
     final Database database;
@@ -76,10 +78,9 @@ final class ClusterFixture {
         table = new DeliveryLog(database, name);
         log = new BufferedDeliveryLog(table, new DisabledReceivers(database), () -> {});
         assertThat(log.reconnect()).isTrue();
-        IncidentRules rules = new IncidentRules(Duration.ZERO, Duration.ZERO);
-        incidents = new IncidentTracker(new IncidentTable(database), rules, log);
+        incidents = newTracker();
         silences = new SilenceTracker(new SilenceTable(database), log);
-        plan = new IncidentDeliveryPlanner(incidents, silences, rules, () -> routing);
+        plan = new IncidentDeliveryPlanner(incidents, silences, RULES, () -> routing);
         InstantSource clock = () -> now;
         grouper = new AlertGrouper(
                 this::receive,
@@ -126,9 +127,31 @@ final class ClusterFixture {
     }
 
     void emit(ClusterEvent event) {
-        records.add(new ReceivedRecord(new EventPosition(0, records.size() + 1L), Optional.of(event)));
-        assertThat(log.open(List.of(), planLastEvent())).isTrue();
+        assertThat(log.open(List.of(), planBatch(event))).isTrue();
         deliverDue();
+    }
+
+    /// Reads the events in one batch, and returns their deliveries without recording them.
+    List<QueuedDelivery> planBatch(ClusterEvent... events) {
+        int first = records.size();
+        for (ClusterEvent event : events) {
+            records.add(new ReceivedRecord(new EventPosition(0, records.size() + 1L), Optional.of(event)));
+        }
+        return plan.of(records.subList(first, records.size()), now).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// Reads all events again with `tracker`, and returns the incident of each.
+    List<String> readAgain(IncidentTracker tracker) {
+        return tracker.read(records, routing.labels(), now).stream()
+                .map(classified -> classified.notice().incident())
+                .toList();
+    }
+
+    /// Returns the tracker of another instance, which knows only what the database contains.
+    IncidentTracker newTracker() {
+        return new IncidentTracker(new IncidentTable(database), RULES, log);
     }
 
     /// Emits the event with which node 1 reports a detached standby.
