@@ -57,7 +57,8 @@ public interface NotifierConfig {
     /// immediately.
     interface Incident {
 
-        /// How long a problem must last before a notification is sent.
+        /// How long a problem must last before a notification is sent. For a detached standby, the time is three
+        /// times as long.
         @WithDefault("10s")
         Duration grace();
 

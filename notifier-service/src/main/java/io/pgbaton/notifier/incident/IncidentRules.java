@@ -15,6 +15,10 @@ public record IncidentRules(Duration grace, Duration settle) {
     /// How long a host that was shut down cleanly may take to reboot before people are notified.
     static final Duration REBOOT_TIME = Duration.ofMinutes(10);
 
+    /// A standby disconnects at once when its host is lost. The loss, which inhibits that incident, is reported only
+    /// after two leases, or later if the failover service is busy.
+    private static final int DETACHED_GRACE_FACTOR = 3;
+
     /// The classified event and the updated incident, which is empty if no incident changed.
     public record Step(Notice notice, Optional<Incident> incident) {}
 
@@ -139,6 +143,9 @@ public record IncidentRules(Duration grace, Duration settle) {
     }
 
     private Duration graceOf(Notice notice) {
+        if (notice.kind().equals(Optional.of(IncidentKind.STANDBY_DETACHED))) {
+            return grace.multipliedBy(DETACHED_GRACE_FACTOR);
+        }
         return isCleanShutdown(notice.event()) ? grace.plus(REBOOT_TIME) : grace;
     }
 

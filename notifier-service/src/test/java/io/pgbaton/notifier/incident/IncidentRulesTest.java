@@ -72,6 +72,13 @@ class IncidentRulesTest {
     }
 
     @Test
+    void detachedStandbyWaitsForTheReportOfItsLostHost() {
+        Notice detached = Notice.of(Events.of(EventKind.CHILD_NODE_DISCONNECT, "orders", "standby n3 disconnected"));
+
+        assertThat(rules.delay(detached)).hasSeconds(30);
+    }
+
+    @Test
     void ignoresSecondAcknowledgement() {
         Notice down = apply(EventKind.SERVER_DOWN, 0);
 
