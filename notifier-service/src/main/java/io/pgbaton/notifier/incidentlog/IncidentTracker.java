@@ -22,36 +22,22 @@ import io.pgbaton.notifier.route.Routing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Tracks incidents. The table is authoritative, because another instance may have updated a cluster's incidents.
 /// During a database outage the tracker works from its cache and saves the changes afterwards.
 public final class IncidentTracker {
 
-    private static final int MAX_CACHED = 10_000;
-
     private final IncidentTable table;
     private final IncidentRules rules;
     private final BufferedDeliveryLog deliveryLog;
-    /// The changed incidents by ID. Several can have the same key, if one was resolved and the next one opened.
-    private final Map<String, Incident> unsaved = new HashMap<>();
-    /// The latest incident for each key.
-    private final Map<IncidentKey, Incident> cache = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<IncidentKey, Incident> eldest) {
-            return size() > MAX_CACHED && !unsaved.containsKey(eldest.getValue().id());
-        }
-    };
+    private final IncidentCache cache = new IncidentCache();
 
     public IncidentTracker(IncidentTable table, IncidentRules rules, BufferedDeliveryLog deliveryLog) {
         this.table = table;
@@ -108,7 +94,7 @@ public final class IncidentTracker {
             Notice initialNotice, EventPosition position, List<Incident> applied, Instant now) {
         Notice notice = read(initialNotice, position, applied, now);
         List<Notice> resolutions = new ArrayList<>();
-        for (Notice resolution : ImpliedResolutions.of(initialNotice.event(), position, cache.values())) {
+        for (Notice resolution : ImpliedResolutions.of(initialNotice.event(), position, cache.allLatest())) {
             resolutions.add(read(resolution, position, applied, now));
         }
         return new ClassifiedEvent(notice, resolutions);
@@ -124,35 +110,11 @@ public final class IncidentTracker {
 
     private Notice read(Notice initialNotice, EventPosition position, List<Incident> applied, Instant now) {
         IncidentRules.Step step =
-                rules.apply(initialNotice, incidentAt(initialNotice.key(), position, applied), position, now);
-        step.incident().ifPresent(this::remember);
+                rules.apply(initialNotice, cache.at(initialNotice.key(), position, applied), position, now);
+        step.incident().ifPresent(cache::putChanged);
         // Without the table an incident may be open but unknown, so paging services must still get the resolution.
         boolean stateUnknown = step.notice().transition() == IncidentTransition.PASSES && !deliveryLog.isAvailable();
         return stateUnknown ? initialNotice : step.notice();
-    }
-
-    private void remember(Incident changed) {
-        Incident previous = cache.get(changed.key());
-        if (previous != null && unsaved.size() >= MAX_CACHED) {
-            // Bounds the memory in a long outage. If the table has that incident, the next resolution also ends it.
-            unsaved.remove(previous.id());
-        }
-        unsaved.put(changed.id(), changed);
-        cache.put(changed.key(), changed);
-    }
-
-    /// Returns the incident to which an event was applied, or the latest one for a new event. Instances order their
-    /// deliveries by incident, so an event that is read again must not move to a later one.
-    private Optional<Incident> incidentAt(IncidentKey key, EventPosition position, List<Incident> applied) {
-        Incident latest = cache.get(key);
-        if (latest == null || !IncidentRules.isAlreadyApplied(position, latest)) {
-            return Optional.ofNullable(latest);
-        }
-        return Stream.of(List.of(latest), unsaved.values(), applied)
-                .flatMap(Collection::stream)
-                .filter(incident -> incident.key().equals(key) && IncidentRules.isAlreadyApplied(position, incident))
-                .min(Comparator.comparingLong(
-                        incident -> incident.timeline().lastPosition().offset()));
     }
 
     /// Updates the cache and returns the latest stored incidents of the clusters.
@@ -162,12 +124,7 @@ public final class IncidentTracker {
         }
         try {
             List<Incident> latest = table.latest(clusters);
-            for (Incident incident : latest) {
-                cache.merge(
-                        incident.key(),
-                        incident,
-                        (cached, stored) -> unsaved.containsKey(cached.id()) ? cached : stored);
-            }
+            latest.forEach(cache::putStored);
             return latest;
         } catch (DeliveryLogException e) {
             deliveryLog.markUnavailable(e);
@@ -177,12 +134,12 @@ public final class IncidentTracker {
 
     /// Saves pending changes. If that fails, they are kept for the next call.
     public synchronized void save() {
-        if (unsaved.isEmpty() || !deliveryLog.isAvailable()) {
+        if (cache.unsaved().isEmpty() || !deliveryLog.isAvailable()) {
             return;
         }
         try {
-            table.save(unsaved.values());
-            unsaved.clear();
+            table.save(cache.unsaved());
+            cache.markSaved();
         } catch (DeliveryLogException e) {
             deliveryLog.markUnavailable(e);
         }
@@ -204,7 +161,7 @@ public final class IncidentTracker {
         synchronized (this) {
             return contextOf(
                     id,
-                    cache.values().stream()
+                    cache.allLatest().stream()
                             .filter(incident -> incident.key().cluster().equals(cluster))
                             .toList(),
                     delivery.notice().transition().isAcknowledgedOrResolved() ? Set.of(id) : Set.of(),
@@ -248,14 +205,14 @@ public final class IncidentTracker {
     /// Whether any instance has an unresolved incident with this key.
     public synchronized boolean isOpen(IncidentKey key) {
         refresh(Set.of(key.cluster()));
-        Incident known = cache.get(key);
-        return known != null && !known.isResolved();
+        return cache.latest(key).filter(known -> !known.isResolved()).isPresent();
     }
 
     /// Whether a Kafka outage makes the incident's current state unknown.
     public synchronized boolean isStale(Incident incident, Instant now) {
-        Incident outage = cache.get(IncidentKey.KAFKA);
-        return outage != null && InhibitionRules.isStale(incident, outage, now);
+        return cache.latest(IncidentKey.KAFKA)
+                .filter(outage -> InhibitionRules.isStale(incident, outage, now))
+                .isPresent();
     }
 
     /// Whether the incident is too recent to be notified.
@@ -266,8 +223,9 @@ public final class IncidentTracker {
 
     /// Whether the incident is resolved, according to the events that this instance has read.
     public synchronized boolean isResolved(Notice notice) {
-        Incident known = cache.get(notice.key());
-        return known != null && known.id().equals(notice.incident()) && known.isResolved();
+        return cache.latest(notice.key())
+                .filter(known -> known.id().equals(notice.incident()) && known.isResolved())
+                .isPresent();
     }
 
     /// Returns the context of every open incident for a receiver, or an empty list if the database is unavailable.
