@@ -1,6 +1,7 @@
 package io.pgbaton.notifier.deliverylog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.fleet.junit.RealPostgres;
 import io.pgbaton.fleet.postgres.PostgresServer;
@@ -32,6 +33,19 @@ class DatabaseTest {
             assertThat(forward.get()).isEqualTo(2);
             assertThat(backward.get()).isEqualTo(1);
         }
+        assertThat(attempts).hasValue(3);
+    }
+
+    @Test
+    void thirdDeadlockFailsTheTransaction(PostgresServer postgres) {
+        Database database = new Database(MigratedDatabase.on(postgres));
+
+        assertThatThrownBy(() -> database.inTransaction(connection -> {
+                    attempts.incrementAndGet();
+                    Sql.execute(connection, "DO 'BEGIN RAISE deadlock_detected; END'");
+                    return true;
+                }))
+                .isInstanceOf(DeliveryLogException.class);
         assertThat(attempts).hasValue(3);
     }
 
