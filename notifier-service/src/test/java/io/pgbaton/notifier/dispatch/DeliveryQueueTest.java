@@ -15,6 +15,7 @@ import io.pgbaton.notifier.incident.EventPosition;
 import io.pgbaton.notifier.incident.IncidentTransition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -64,11 +65,13 @@ class DeliveryQueueTest {
                 .mapToObj(offset -> queued("orders", HOOK, offset))
                 .toList();
 
-        var _ = CompletableFuture.runAsync(() -> queue.addAll(inOrder.reversed()));
-        List<QueuedDelivery> taken = List.of();
-        while (taken.isEmpty()) {
-            taken = queue.takeDue(NOW);
+        CompletableFuture<Void> adding = CompletableFuture.runAsync(() -> queue.addAll(inOrder.reversed()));
+        List<QueuedDelivery> taken = new ArrayList<>();
+        while (!adding.isDone()) {
+            taken.addAll(queue.takeDue(NOW));
         }
+        adding.join();
+        taken.addAll(queue.takeDue(NOW));
 
         assertThat(taken).containsExactly(inOrder.getFirst());
     }
