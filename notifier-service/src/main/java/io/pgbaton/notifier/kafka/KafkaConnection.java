@@ -41,6 +41,8 @@ public record KafkaConnection(KafkaEndpoint bus, Duration lookBack, Clock clock)
     KafkaProducer<byte[], byte[]> producer() {
         Map<String, Object> settings = ClientSettings.producer(bus, CLIENT);
         settings.put("buffer.memory", 4L << 20);
+        // Writes are rare, so most of them first have to connect and fetch the topic's metadata.
+        settings.put("max.block.ms", 5_000);
         return Producers.create(settings);
     }
 
