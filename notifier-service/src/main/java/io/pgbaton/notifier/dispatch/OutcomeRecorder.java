@@ -15,16 +15,18 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Applies the outcome of an attempt. A delivery leaves the queue only when its outcome is recorded or buffered,
-/// and a permanently failed one only when it is in the dead-letter topic.
+/// and a permanently failed one only when it is in the dead-letter topic and has been reported.
 public final class OutcomeRecorder {
 
     private static final Duration DEAD_LETTER_RETRY_DELAY = Duration.ofSeconds(10);
+    private static final String RECEIVER_DISABLED = "the receiver is disabled (410 Gone)";
     private static final Logger LOG = LoggerFactory.getLogger(OutcomeRecorder.class);
 
     private final Stores stores;
@@ -179,28 +181,28 @@ public final class OutcomeRecorder {
         giveUp(queued, "the receiver accepts no further deliveries: " + reply);
     }
 
-    /// Writes the delivery to the dead-letter topic, retrying indefinitely while Kafka is unavailable.
+    /// Writes the delivery to the dead-letter topic and reports it in an event. Both writes are repeated until both
+    /// succeed.
     void deadLetter(QueuedDelivery queued) {
-        boolean hasReason = queued.progress().abandoned() != null;
-        String reason =
-                hasReason ? String.valueOf(queued.progress().abandoned()) : "the receiver is disabled (410 Gone)";
-        if (!hasReason) {
+        if (queued.progress().abandoned() == null) {
             notifyFallbacks(queued);
         }
+        String reason = Objects.requireNonNullElse(queued.progress().abandoned(), RECEIVER_DISABLED);
         QueuedDelivery abandoned = queued.with(
                 queued.progress().abandoned(reason, stores.clock.instant().plus(DEAD_LETTER_RETRY_DELAY)));
-        if (!failureRouting.deadLetters.store(abandoned, reason)) {
+        // Emit one event when a receiver is disabled, not one per later delivery. Emit none if the undelivered
+        // event was itself about a failed delivery.
+        boolean needsEvent = !reason.equals(RECEIVER_DISABLED)
+                && !Routing.isAboutDeliveries(abandoned.delivery().event());
+        DeadLetterQueue deadLetters = failureRouting.deadLetters;
+        if (!deadLetters.store(abandoned, reason)
+                || (needsEvent && !deadLetters.publishFailureEvent(abandoned, reason))) {
             queue.requeue(abandoned);
             return;
         }
         LOG.error("Permanently failed to deliver {}", describe(abandoned));
         counters.delivery(abandoned, "dead");
         counters.deadLetters().increment();
-        // Emit one event when a receiver is disabled, not one per later delivery. Emit none if the undelivered
-        // event was itself about a failed delivery.
-        if (hasReason && !Routing.isAboutDeliveries(abandoned.delivery().event())) {
-            failureRouting.deadLetters.publishFailureEvent(abandoned, reason);
-        }
         complete(abandoned, DeliveryStatus.DEAD);
     }
 

@@ -37,7 +37,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
 
     /// The event ID is derived from the delivery ID, so duplicates can be detected.
     @Override
-    public void publishFailureEvent(QueuedDelivery queued, String reason) {
+    public boolean publishFailureEvent(QueuedDelivery queued, String reason) {
         String target = queued.delivery().target().toString();
         ClusterEvent original = queued.delivery().event();
         EventKind kind = EventKind.DELIVERY_EXHAUSTED;
@@ -64,7 +64,7 @@ public final class DeadLetterTopic implements DeadLetterQueue {
                                         "delivery",
                                         queued.id())))
                 .labelled(original.labels());
-        send(KafkaRecordWriter.record(Topic.EVENTS.topicName(), event));
+        return send(KafkaRecordWriter.record(Topic.EVENTS.topicName(), event));
     }
 
     private boolean send(ProducerRecord<byte[], byte[]> record) {

@@ -94,7 +94,7 @@ class DispatcherTest implements DeliverySender, DeadLetterQueue {
     }
 
     @Override
-    public void publishFailureEvent(QueuedDelivery queued, String reason) {
+    public boolean publishFailureEvent(QueuedDelivery queued, String reason) {
         throw new AssertionError(reason);
     }
 

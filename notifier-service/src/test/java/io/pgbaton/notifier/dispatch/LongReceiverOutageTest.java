@@ -71,8 +71,8 @@ class LongReceiverOutageTest {
         }
 
         @Override
-        public void publishFailureEvent(QueuedDelivery queued, String reason) {
-            // Not needed in this test.
+        public boolean publishFailureEvent(QueuedDelivery queued, String reason) {
+            return true;
         }
     };
 
