@@ -19,6 +19,9 @@ final class BrokerMain {
 
     private static final Duration KEYSTORE_TIMEOUT = Duration.ofSeconds(60);
 
+    /// The kernel accepts only one change of a session's priority every 100 ms.
+    private static final Duration PRIORITY_TIMEOUT = Duration.ofSeconds(5);
+
     /// The file that is created when the broker has started.
     static final String READY = "ready";
 
@@ -30,7 +33,8 @@ final class BrokerMain {
 
     public static void main(String[] arguments) throws Exception {
         Path directory = Path.of(arguments[0]);
-        if (arguments.length > 1 && arguments[1].equals(WITH_PARENT)) {
+        boolean withParent = arguments.length > 1 && arguments[1].equals(WITH_PARENT);
+        if (withParent) {
             Thread.ofPlatform().daemon().name("parent-watch").start(BrokerMain::haltWithParent);
         }
         Properties properties = new Properties();
@@ -42,7 +46,22 @@ final class BrokerMain {
         server.start();
         Files.writeString(
                 directory.resolve(READY), Long.toString(ProcessHandle.current().pid()));
+        if (!withParent && !Deadline.in(PRIORITY_TIMEOUT).await(BrokerMain::raiseSessionPriority)) {
+            System.err.println("Cannot raise the priority of this session; keeping the default");
+        }
         server.awaitShutdown();
+    }
+
+    /// Gives this session the priority that the guards give theirs. All agents of a fleet share the broker's CPUs.
+    /// When they reconnect with a higher priority, they starve the broker and prolong its outage. The startup keeps
+    /// the normal priority, so that it does not delay the servers.
+    private static boolean raiseSessionPriority() {
+        try {
+            Files.writeString(Path.of("/proc/self/autogroup"), "-15");
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /// Waits for the keystore, which is generated concurrently with the startup of this JVM.

@@ -2,7 +2,6 @@ package io.pgbaton.fleet.chaos.scenario;
 
 import io.pgbaton.fleet.FleetException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +15,6 @@ final class HostLoad implements AutoCloseable {
 
     private final List<Process> processes = new ArrayList<>();
 
-    private final List<Path> spared = new ArrayList<>();
-
     private HostLoad() {}
 
     static HostLoad onCpu(int loopsPerCore) {
@@ -26,23 +23,6 @@ final class HostLoad implements AutoCloseable {
             load.with(List.of("sh", "-c", LOOP.formatted(":")));
         }
         return load;
-    }
-
-    /// Gives the session of `process` priority over the load, as if it ran on another host.
-    void spare(long process) {
-        Path session = Path.of("/proc", Long.toString(process), "autogroup");
-        if (Files.exists(session)) {
-            setNiceness(session, -15);
-            spared.add(session);
-        }
-    }
-
-    private static void setNiceness(Path session, int niceness) {
-        try {
-            Files.writeString(session, Integer.toString(niceness));
-        } catch (IOException e) {
-            throw new FleetException("Cannot write " + session + ": " + e.getMessage(), e);
-        }
     }
 
     HostLoad writingTo(Path file) {
@@ -72,6 +52,5 @@ final class HostLoad implements AutoCloseable {
     @Override
     public void close() {
         processes.forEach(Process::destroyForcibly);
-        spared.forEach(session -> setNiceness(session, 0));
     }
 }

@@ -11,7 +11,6 @@ import io.pgbaton.fleet.plan.NodePlan;
 import io.pgbaton.fleet.plan.Secrets;
 import io.pgbaton.fleet.process.ProcessId;
 import io.pgbaton.fleet.run.FaultTarget;
-import io.pgbaton.fleet.run.Fleet;
 import io.pgbaton.fleet.run.Host;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,9 +124,6 @@ final class RoutineScenarios {
         Host host = testbed.host(testbed.primary());
         Optional<ProcessId> old = host.agent();
         try (HostLoad load = HostLoad.onCpu(15)) {
-            // Only the database hosts are busy.
-            load.spare(
-                    testbed.fleet().process(Fleet.brokerName(1)).orElseThrow().pid());
             host.reload();
             testbed.poll(
                     "a new agent", () -> host.isAgentRunning() && !host.agent().equals(old));
